@@ -34,6 +34,7 @@
     <module>worker-node/simd</module>
     <module>worker-node/data</module>
     <module>worker-node/engine</module>
+    <module>worker-node/store</module>
     <module>worker-node/node</module>
     <module>desktop-app</module>
     <module>infra/cli</module>
@@ -60,6 +61,7 @@
     <kafka.version>4.3.2</kafka.version>
     <java-driver.version>4.19.4</java-driver.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <dl4j.version>1.0.0-M2.1</dl4j.version>
     <!-- What DL4J's natives were built against; these three move together. -->
     <javacpp.version>1.5.7</javacpp.version>

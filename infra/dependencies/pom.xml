@@ -102,6 +102,11 @@
       </dependency>
       <dependency>
         <groupId>io.trainyard</groupId>
+        <artifactId>store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
         <artifactId>node</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -125,6 +130,11 @@
         <groupId>io.lettuce</groupId>
         <artifactId>lettuce-core</artifactId>
         <version>${lettuce.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

@@ -72,7 +72,7 @@
                 <fileset>
                   <directory>${trainyard.home}/lib</directory>
                   <includes>
-                    <include>%regex[[a-z]+.(cli|tools|local-cluster|client|contract|node|data|engine|simd|desktop|child|kafka|cassandra)-[0-9].*jar]</include>
+                    <include>%regex[[a-z]+.(cli|tools|local-cluster|client|contract|node|store|data|engine|simd|desktop|child|kafka|cassandra)-[0-9].*jar]</include>
                   </includes>
                   <excludes>
                     <exclude>*/*-${project.version}.jar</exclude>
@@ -165,6 +165,12 @@
                   <directory>../../worker-node/simd/target</directory>
                   <includes>
                     <include>simd-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/store/target</directory>
+                  <includes>
+                    <include>store-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>

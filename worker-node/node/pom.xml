@@ -40,28 +40,16 @@
       <artifactId>engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>store</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
     <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.cassandra</groupId>
-      <artifactId>java-driver-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.failsafe</groupId>
@@ -134,6 +122,13 @@
         <dependency>
           <groupId>io.trainyard</groupId>
           <artifactId>local-cluster</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>store</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

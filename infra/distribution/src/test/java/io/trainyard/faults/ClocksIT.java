@@ -9,7 +9,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.node.messaging.KafkaClients;
+import io.trainyard.store.kafka.KafkaClients;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.trainyard.faults;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.trainyard.node.store.EmbeddingKey;
+import io.trainyard.store.blob.EmbeddingKey;
 import java.util.List;
 import java.util.Objects;
 

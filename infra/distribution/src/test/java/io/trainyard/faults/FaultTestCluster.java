@@ -19,10 +19,12 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.ServiceLogin;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraLogin;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.store.CassandraSettings;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraBlobs;
+import io.trainyard.store.cassandra.CassandraEmbeddings;
+import io.trainyard.store.cassandra.CassandraLogin;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.cassandra.CassandraSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -168,7 +170,11 @@ final class FaultTestCluster implements ObservedCluster {
   }
 
   BlobStore blobs() {
-    return new BlobStore(observers.cassandra(), Clock.systemUTC(), new SimpleMeterRegistry());
+    return new BlobStore(
+        new CassandraBlobs(observers.cassandra(), Clock.systemUTC(), new SimpleMeterRegistry()),
+        new CassandraEmbeddings(observers.cassandra()),
+        Clock.systemUTC(),
+        new SimpleMeterRegistry());
   }
 
   EmbeddingRows embeddings() {

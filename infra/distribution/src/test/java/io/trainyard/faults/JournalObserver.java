@@ -4,13 +4,16 @@ import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.localcluster.ServiceLogin;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.KafkaJournal;
+import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.store.kafka.KafkaClients;
+import io.trainyard.store.kafka.KafkaLog;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +26,8 @@ import java.util.concurrent.TimeoutException;
 final class JournalObserver implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 60;
 
-  private final KafkaJournal journal;
+  private final KafkaLog log;
+  private final LogJournal journal;
   private final List<String> ended = new CopyOnWriteArrayList<>();
   private final List<Resumption> resumptions = new CopyOnWriteArrayList<>();
   // Only for the thread that applies events.
@@ -37,8 +41,12 @@ final class JournalObserver implements AutoCloseable {
   record Resumption(String run, int attempt, long resumedFrom, long saved) {}
 
   JournalObserver(String bootstrap, ServiceLogin login) {
-    this.journal =
-        new KafkaJournal(new KafkaClients(bootstrap, "journal-observer", login.kafkaClient()));
+    this.log =
+        KafkaLog.open(
+            new KafkaClients(bootstrap, "journal-observer", login.kafkaClient()),
+            Optional.empty(),
+            Duration.ofMinutes(1));
+    this.journal = new LogJournal(log);
     journal.listen(this::onApplied);
     // registry() waits until the events are applied.
     var unused = journal.start();
@@ -99,5 +107,6 @@ final class JournalObserver implements AutoCloseable {
   @Override
   public void close() {
     journal.close();
+    log.close();
   }
 }

@@ -7,12 +7,14 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.store.kafka.KafkaClients;
+import io.trainyard.store.kafka.KafkaLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -105,10 +107,10 @@ class SlowReadersIT extends FaultTest {
     String bootstrap = String.join(",", cluster.cluster().services(ServiceKind.KAFKA));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     AtomicInteger written = new AtomicInteger();
-    try (TelemetrySender telemetry =
-        new TelemetrySender(
-            new KafkaClients(bootstrap, "writer", cluster.cluster().login().kafkaClient()),
-            new SimpleMeterRegistry())) {
+    KafkaClients clients =
+        new KafkaClients(bootstrap, "writer", cluster.cluster().login().kafkaClient());
+    try (KafkaLog log = KafkaLog.open(clients, Optional.empty(), Duration.ofMinutes(1));
+        TelemetrySender telemetry = new TelemetrySender(log, new SimpleMeterRegistry())) {
       var unused =
           timer.scheduleAtFixedRate(
               () -> {

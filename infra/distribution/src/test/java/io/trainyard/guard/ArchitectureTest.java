@@ -34,14 +34,24 @@ class ArchitectureTest {
   /** The last column of the table of modules. */
   private static final Map<String, List<String>> MAY_USE =
       Map.of(
-          "client", List.of("contract"),
-          "data", List.of("contract"),
-          "engine", List.of("contract", "data", "simd"),
-          "node", List.of("contract", "data", "engine"),
-          "localcluster", List.of("contract"),
-          "cli", List.of("contract", "client", "localcluster"),
-          "desktop", List.of("contract", "client", "localcluster"),
-          "tools", List.of("contract", "client", "localcluster", "cli", "desktop"));
+          "client",
+          List.of("contract"),
+          "data",
+          List.of("contract"),
+          "engine",
+          List.of("contract", "data", "simd"),
+          "store",
+          List.of("contract"),
+          "node",
+          List.of("contract", "data", "engine", "store"),
+          "localcluster",
+          List.of("contract"),
+          "cli",
+          List.of("contract", "client", "localcluster"),
+          "desktop",
+          List.of("contract", "client", "localcluster"),
+          "tools",
+          List.of("contract", "client", "localcluster", "cli", "desktop"));
 
   @ArchTest
   static void eachModuleUsesOnlyThoseThatItMay(JavaClasses all) {
@@ -78,6 +88,34 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(NETWORK);
+
+  /** The control center reads its charts from Kafka itself. */
+  @ArchTest
+  static final ArchRule onlyTheStoresUseTheDrivers =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.trainyard.store..", "io.trainyard.desktop.live..", "io.trainyard.services..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "org.apache.kafka..", "com.datastax..", "io.lettuce..", "org.sqlite..", "java.sql..");
+
+  @ArchTest
+  static final ArchRule oneClassOfTheNodeKnowsTheKindsOfStores =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.trainyard.store..")
+          .and()
+          .doNotHaveSimpleName("ConfiguredStores")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.trainyard.store.cluster..",
+              "io.trainyard.store.embedded..",
+              "io.trainyard.store.kafka..",
+              "io.trainyard.store.cassandra..",
+              "io.trainyard.store.redis..");
 
   @ArchTest
   static final ArchRule theMasterDoesNotUseTheWorker =
@@ -181,7 +219,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.trainyard.node.master..",
               "io.trainyard.node.worker..",
-              "io.trainyard.node.store..",
+              "io.trainyard.store..",
               "io.trainyard.node.cache..",
               "io.trainyard.node.messaging..");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.store.StoreMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -120,7 +121,8 @@ class DocsTest {
   @Test
   void theTableOfMetricsHasAllMetrics() {
     Set<String> names =
-        Arrays.stream(MetricNames.class.getFields())
+        Stream.of(MetricNames.class, StoreMetrics.class)
+            .flatMap(type -> Arrays.stream(type.getFields()))
             .map(DocsTest::value)
             .filter(name -> name.startsWith("trainyard."))
             .map(name -> name.replace('.', '_'))

@@ -7,7 +7,7 @@ import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.store.DroppedCheckpoints;
+import io.trainyard.store.blob.DroppedCheckpoints;
 
 /**
  * Finds the checkpoints that a run drops while it trains or as it ends. No later event references

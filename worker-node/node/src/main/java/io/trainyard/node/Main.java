@@ -13,8 +13,8 @@ import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.WebServerStartException;
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.store.ZstdLibraryInstaller;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +39,7 @@ public final class Main {
       NodeFlags flags = NodeFlags.parse(arguments);
       if (flags.warmUp()) {
         prepareZstd();
+        ConfiguredStores.nativesFolder().ifPresent(NativeLibraries::installSqliteIn);
         System.out.println(new NativeRuntime(System.getenv()).warmUp());
         return;
       }
@@ -47,6 +48,10 @@ public final class Main {
         return;
       }
       config = new ConfigLoader().load(flags, System.getenv());
+      if (flags.move().isPresent()) {
+        prepareZstd();
+        System.exit(new MoveCommand(config, System.out).run(flags.move().get()) ? 0 : FAILED);
+      }
     } catch (ConfigException e) {
       System.err.println(e.getMessage());
       System.exit(WRONG_USAGE);
@@ -55,12 +60,8 @@ public final class Main {
     System.exit(run(config));
   }
 
-  /** Unpacks the zstd library next to the maths library's files, if a folder is set for these. */
   private static void prepareZstd() {
-    String natives = System.getProperty("org.bytedeco.javacpp.cachedir");
-    if (natives != null) {
-      ZstdLibraryInstaller.installIn(Path.of(natives));
-    }
+    ConfiguredStores.nativesFolder().ifPresent(NativeLibraries::installZstdIn);
   }
 
   /** Prints the report, or the reason why there is none, as the last line. */

@@ -7,14 +7,14 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.history.CompleteHistories;
-import io.trainyard.node.history.MetricPosition;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.master.RunService;
-import io.trainyard.node.messaging.KeyPartitioner;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.MetricSource;
-import io.trainyard.node.store.RunHistory;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.RunHistory;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -41,7 +41,7 @@ final class MasterHistory implements RunService.History {
         new CompleteHistories(
             shared.journal()::registry,
             archiver::whenAllStored,
-            shared.cassandra()::isDegraded,
+            shared.stores()::isDegraded,
             shared.clock());
   }
 
@@ -63,7 +63,7 @@ final class MasterHistory implements RunService.History {
   private MetricSource metricSource(Run run, String selection, Consumer<Consumer<Metric>> reader) {
     return new MetricSource(
         run.id(),
-        KeyPartitioner.partitionOf(Topics.METRICS, run.id()),
+        Partition.ofKey(Topics.METRICS, run.id()).number(),
         complete.contain(run) ? run.id() + " " + selection : null,
         end(run.id()),
         reader);
@@ -89,7 +89,7 @@ final class MasterHistory implements RunService.History {
   }
 
   private static StreamPosition position(Topics topic, String runId, long offset) {
-    return new StreamPosition(KeyPartitioner.partitionOf(topic, runId), offset);
+    return new StreamPosition(Partition.ofKey(topic, runId).number(), offset);
   }
 
   @Override

@@ -2,11 +2,11 @@ package io.trainyard.node;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.node.choice.ClusterMeans;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.health.HealthChecks;
-import io.trainyard.node.health.NodeHealth;
 import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
@@ -18,17 +18,20 @@ import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
 import io.trainyard.node.master.MasterMeters;
 import io.trainyard.node.master.ModelService;
+import io.trainyard.node.master.PlannedMeans;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.master.WeightsReadiness;
+import io.trainyard.node.master.WorkerDemand;
 import io.trainyard.node.master.WorkerService;
 import io.trainyard.node.messaging.HeartbeatReader;
-import io.trainyard.node.messaging.KafkaRecordSender;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.weights.WeightsService;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.Partition;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -67,7 +70,7 @@ final class MasterNode {
 
   static void start(NodeConfig config, String version, NodeResources nodeResources) {
     MasterNode master = new MasterNode(config, nodeResources);
-    master.shared.cassandra().createSchema();
+    master.shared.stores().createTables();
     master.startServices(version);
   }
 
@@ -78,10 +81,12 @@ final class MasterNode {
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     stores.startMaintenance(datasets);
     WeightsService encoders = stores.encoders();
-    MasterCore core = core(datasets, encoders.readiness());
-    startCore(core);
+    WorkerDemand demand =
+        new WorkerDemand(config.demandFile(), datasets.uploads()::countUses, timer);
+    MasterCore core = core(datasets, encoders.readiness(), demand);
+    startCore(core, demand);
     ModelService models = stores.models();
-    RunSettings settings = new RunSettings(new CurrentMeans(core.workers(), encoders));
+    RunSettings settings = new RunSettings(means(new CurrentMeans(core.workers(), encoders)));
     RunService runs =
         new RunService(
             shared.journal(),
@@ -93,9 +98,10 @@ final class MasterNode {
     NodeServices services =
         new NodeServices.MasterServices(
             shared.health(
-                new NodeHealth.Identity(
-                    config.nodeId(), "master", version, config.kafka().clusterId().orElse(null)),
-                HealthChecks.workers(core.workers()::countUp, core.workers()::taskPartitions),
+                config,
+                version,
+                HealthChecks.workers(
+                    core.workers()::countUp, core.workers()::taskPartitions, demand::isMetInTime),
                 nodeResources),
             shared.kafkaStatus(),
             shared.liveStream(),
@@ -126,37 +132,48 @@ final class MasterNode {
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
   }
 
+  private ClusterMeans means(ClusterMeans current) {
+    return config.demandFile().isPresent()
+        ? new PlannedMeans(current, config.threads().orElseGet(DefaultThreads::ofThisProcess))
+        : current;
+  }
+
   /** Call after the replay: attempts owned by then were claimed before this process started. */
-  private MasterCore core(Datasets datasets, WeightsReadiness weights) {
-    KafkaRecordSender tasks = sender("tasks", TASK_DELIVERY_TIMEOUT);
-    KafkaRecordSender probes = sender("probes", PROBE_DELIVERY_TIMEOUT);
+  private MasterCore core(Datasets datasets, WeightsReadiness weights, WorkerDemand demand) {
+    RecordSender tasks = sender("tasks", TASK_DELIVERY_TIMEOUT);
+    RecordSender probes = sender("probes", PROBE_DELIVERY_TIMEOUT);
     String masterId = config.nodeId() + "-" + UUID.randomUUID();
     MasterDependencies dependencies =
         new MasterDependencies(
             shared.journal(),
             timer,
-            (partition, task) -> tasks.send(Topics.TASKS, partition, task.runId(), task),
+            (partition, task) ->
+                tasks.send(new Partition(Topics.TASKS, partition), task.runId(), task),
             (id, number, offset) ->
                 probes.send(
-                    Topics.HEARTBEATS,
-                    0,
+                    Partition.HEARTBEATS,
                     id,
                     new Heartbeat.Probe(id, number, offset, shared.clock().instant())),
             new BackgroundDatasetLookup(datasets, ingestThreads, timer),
             weights,
-            () -> ThreadLocalRandom.current().nextDouble());
+            () -> ThreadLocalRandom.current().nextDouble(),
+            demand::isMetInTime);
     return new MasterCore(masterId, dependencies);
   }
 
-  private KafkaRecordSender sender(String purpose, Duration delivery) {
-    return nodeResources.closeLater(
-        purpose,
-        new KafkaRecordSender(shared.clients().producer(purpose, delivery), purpose + "-send"));
+  private RecordSender sender(String purpose, Duration delivery) {
+    return nodeResources.closeLater(purpose, new RecordSender(shared.log(), purpose, delivery));
   }
 
   /** Every call to the core runs on the master thread. */
-  private void startCore(MasterCore core) {
-    CoalescingTask tickTask = new CoalescingTask(masterThread, core::tick);
+  private void startCore(MasterCore core, WorkerDemand demand) {
+    CoalescingTask tickTask =
+        new CoalescingTask(
+            masterThread,
+            () -> {
+              core.tick();
+              demand.update(shared.journal().registry(), core.workers().countUp());
+            });
     shared
         .journal()
         .listen(new MasterMeters(shared.meters(), shared.journal(), shared.journal()::lag, core));
@@ -167,7 +184,7 @@ final class MasterNode {
                 tickTask.runAfter(() -> core.onJournalEntry(entry, decision, registry)));
     HeartbeatReader heartbeats =
         new HeartbeatReader(
-            shared.clients(),
+            shared.log(),
             (heartbeat, at) -> tickTask.runAfter(() -> core.onHeartbeat(heartbeat, at)));
     nodeResources.closeLater("heartbeats", heartbeats).start();
     repeat(TICK_INTERVAL, TICK_INTERVAL, tickTask);

@@ -33,25 +33,20 @@ import io.trainyard.node.master.predict.PredictionService;
 import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.master.predict.StoredTestData;
 import io.trainyard.node.messaging.AuditJournalReader;
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.messaging.TopicRetention;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
-import io.trainyard.node.store.BlobGarbageCollector;
-import io.trainyard.node.store.BlobRetention;
-import io.trainyard.node.store.Checksums;
-import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.store.DroppedCheckpoints;
-import io.trainyard.node.store.MissingReplicaRepair;
-import io.trainyard.node.store.ReplicationReport;
-import io.trainyard.node.store.RunHistory;
-import io.trainyard.node.store.TokenTable;
-import io.trainyard.node.store.UnreferencedBlobCounter;
 import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.node.weights.WeightsFinder;
 import io.trainyard.node.weights.WeightsService;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.BlobGarbageCollector;
+import io.trainyard.store.blob.BlobRetention;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.blob.DroppedCheckpoints;
+import io.trainyard.store.blob.UnreferencedBlobCounter;
+import io.trainyard.store.table.RunHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -66,7 +61,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates the parts of a master that use Cassandra: datasets, models, history and maintenance. */
+/** Creates the parts of a master that use its stores: datasets, models, history and maintenance. */
 final class MasterStores {
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -85,9 +80,9 @@ final class MasterStores {
     this.config = config;
     this.nodeResources = nodeResources;
     this.shared = shared;
-    this.runHistory = new RunHistory(shared.cassandra());
+    this.runHistory = shared.stores().history();
     this.sampledMetrics = new SampledMetrics(runHistory, this::counting, this::isRemoved);
-    this.catalog = new DatasetCatalog(new DatasetTable(shared.cassandra()), shared.blobs());
+    this.catalog = new DatasetCatalog(shared.stores().datasets(), shared.blobs());
     this.encoders = newEncoders();
     shared.journal().listen(new DroppedCheckpointFinder(droppedCheckpoints));
   }
@@ -112,7 +107,7 @@ final class MasterStores {
   }
 
   /**
-   * Starts to copy metrics and log lines from Kafka to the run history. Call after the replay:
+   * Starts to copy metrics and log lines from the log to the run history. Call after the replay:
    * before, removed runs and log lines that do not count are unknown and would be stored.
    */
   TelemetryArchiver startTelemetryArchiver() {
@@ -141,7 +136,7 @@ final class MasterStores {
         };
     TelemetryArchiver archiver =
         new TelemetryArchiver(
-            shared.clients(),
+            shared.log(),
             sink,
             (runId, attempt, offset) -> states.counting(runId).log(attempt, offset),
             this::isRemoved,
@@ -181,7 +176,7 @@ final class MasterStores {
 
   /** Creates the predict tokens, and starts to follow the changes of other masters. */
   TokenService startTokens() {
-    TokenService tokens = new TokenService(new TokenTable(shared.cassandra()), shared.clock());
+    TokenService tokens = new TokenService(shared.stores().tokens(), shared.clock());
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("tokens", task));
     nodeResources.closeLater("tokens", thread::shutdownNow);
@@ -201,18 +196,11 @@ final class MasterStores {
     BlobRetention retention = new BlobRetention(droppedCheckpoints, this::isRemoved, deletedRuns);
     StoreMaintenance maintenance =
         new StoreMaintenance(
-            new MissingReplicaRepair(
-                shared.cassandra(),
-                shared.blobs(),
-                new DatasetTable(shared.cassandra()),
-                catalog,
-                shared.meters(),
-                System::nanoTime),
+            shared.stores().repair(catalog),
             new BlobGarbageCollector(
                 shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
             datasets.uploads()::discardExpired,
-            new TopicRetention(
-                shared.clients(), config.retention().topicMinutes().map(Duration::ofMinutes)));
+            shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes)));
     nodeResources.closeLater("store maintenance", maintenance).start(deletedRuns);
   }
 
@@ -225,14 +213,13 @@ final class MasterStores {
 
   /** Creates the audit, which checks that everything the journal references exists. */
   Auditor auditor(RunService runs) {
-    ReplicationReport replication = new ReplicationReport(shared.cassandra());
     return new Auditor(
         new Auditor.AuditSources(
             shared.journal()::registry,
-            new AuditJournalReader(shared.clients(), System::nanoTime)::replay,
+            new AuditJournalReader(shared.log(), System::nanoTime)::replay,
             shared.blobs()::verify,
             (run, registry) -> runs.explanation(run, registry).sentence(),
-            () -> replication.summarize(shared.cassandra().checkNodes()).underReplicated(),
+            shared.stores()::countUnderReplicated,
             new UnreferencedBlobCounter(shared.blobs(), referencedBlobs(), shared.clock())::count),
         shared.clock(),
         System::nanoTime);
@@ -250,7 +237,7 @@ final class MasterStores {
 
   DatasetsService datasets() {
     return new DatasetsService(
-        new DatasetTable(shared.cassandra()),
+        shared.stores().datasets(),
         shared.blobs(),
         shared.cache(),
         new MnistFinder(

@@ -13,23 +13,23 @@ import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.ImportableDataset;
-import io.trainyard.node.history.MetricPosition;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.ExportRequest;
-import io.trainyard.node.store.BlobCompression;
-import io.trainyard.node.store.BlobContent;
-import io.trainyard.node.store.BlobKind;
-import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.Checksums;
-import io.trainyard.node.store.RunHistory;
 import io.trainyard.node.transfer.Exporter;
 import io.trainyard.node.transfer.ImportDestination;
 import io.trainyard.node.transfer.Importer;
 import io.trainyard.node.weights.WeightsBlobs;
+import io.trainyard.store.blob.BlobCompression;
+import io.trainyard.store.blob.BlobContent;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobRecord;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.RunHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -75,7 +75,7 @@ final class MasterTransfers
     this.weights = new WeightsBlobs(blobs);
     this.catalog = catalog;
     this.datasets = datasets;
-    Exporter.Cluster cluster = new Exporter.Cluster(shared.journalId(), version);
+    Exporter.Cluster cluster = new Exporter.Cluster(shared.stores().log().id(), version);
     this.exporter = new Exporter(shared.journal()::registry, this, cluster, shared.clock());
     this.importer = new Importer(shared.journal(), this);
   }
@@ -121,7 +121,7 @@ final class MasterTransfers
     } catch (ExecutionException e) {
       throw new TrainyardException(
           ErrorCode.KAFKA_UNAVAILABLE,
-          "Kafka did not answer whether the runs' metrics and logs are all stored; try again.",
+          "It is not known whether the runs' metrics and logs are all stored; try again.",
           e);
     } finally {
       stored.cancel(false);
@@ -131,7 +131,7 @@ final class MasterTransfers
   private static TrainyardException historyIncomplete(Exception cause) {
     return new TrainyardException(
         ErrorCode.CASSANDRA_UNAVAILABLE,
-        "The runs' latest metrics and logs are not in Cassandra yet; try again in a moment.",
+        "The runs' latest metrics and logs are not stored yet; try again in a moment.",
         cause);
   }
 

@@ -1,9 +1,7 @@
 package io.trainyard.node;
 
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.messaging.TopicRetention;
-import io.trainyard.node.store.BlobGarbageCollector;
-import io.trainyard.node.store.MissingReplicaRepair;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.BlobGarbageCollector;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,19 +25,19 @@ final class StoreMaintenance implements AutoCloseable {
   private static final Duration UPLOAD_EXPIRY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-  private final MissingReplicaRepair replicaRepair;
+  private final Runnable replicaRepair;
   private final BlobGarbageCollector collector;
   private final Runnable expireUploads;
-  private final TopicRetention topicRetention;
+  private final Runnable topicRetention;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> NamedThreads.daemon("store-maintenance", task));
 
   StoreMaintenance(
-      MissingReplicaRepair replicaRepair,
+      Runnable replicaRepair,
       BlobGarbageCollector collector,
       Runnable expireUploads,
-      TopicRetention topicRetention) {
+      Runnable topicRetention) {
     this.replicaRepair = replicaRepair;
     this.collector = collector;
     this.expireUploads = expireUploads;
@@ -52,13 +50,13 @@ final class StoreMaintenance implements AutoCloseable {
   void start(Duration deletedRunRetention) {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
-    repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair::tick);
+    repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);
     repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
     repeat(
         DROPPED_CHECKPOINTS_INTERVAL,
         DROPPED_CHECKPOINTS_INTERVAL,
         collector::tickDroppedCheckpoints);
-    repeat(TOPIC_RETENTION_INTERVAL, TOPIC_RETENTION_INTERVAL, topicRetention::tick);
+    repeat(TOPIC_RETENTION_INTERVAL, TOPIC_RETENTION_INTERVAL, topicRetention);
     repeat(UPLOAD_EXPIRY_INTERVAL, UPLOAD_EXPIRY_INTERVAL, expireUploads);
   }
 

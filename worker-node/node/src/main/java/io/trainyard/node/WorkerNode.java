@@ -7,16 +7,13 @@ import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.dataset.DatasetMemoryLimits;
 import io.trainyard.node.health.HealthChecks;
-import io.trainyard.node.health.NodeHealth;
 import io.trainyard.node.helper.Neighbours;
-import io.trainyard.node.helper.RedisExchange;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.worker.EngineTrainingBackend;
 import io.trainyard.node.worker.Worker;
+import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -45,12 +42,12 @@ final class WorkerNode {
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(new NativeRuntime(System.getenv())::warmUp);
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
-    shared.cassandra().awaitSchema(SCHEMA_TIMEOUT);
+    shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =
         nodeResources.closeLater(
             "data",
             new DatasetLoader(
-                new DatasetCatalog(new DatasetTable(shared.cassandra()), shared.blobs()),
+                new DatasetCatalog(shared.stores().datasets(), shared.blobs()),
                 shared.cache(),
                 limits(config.worker()),
                 config.dataDir()));
@@ -68,8 +65,7 @@ final class WorkerNode {
                     shared.clock(),
                     Executors.newSingleThreadExecutor(
                         task -> NamedThreads.daemon("checkpoint", task)),
-                    nodeResources.closeLater(
-                        "exchange", new RedisExchange(NodeInfrastructure.redis(config))),
+                    shared.stores().exchange(),
                     shared.weights()),
                 warm.join(),
                 neighbours(config)));
@@ -81,7 +77,7 @@ final class WorkerNode {
                 config.nodeId(),
                 address.toString(),
                 config.computer(),
-                shared.clients(),
+                shared.log(),
                 shared.journal(),
                 backend,
                 shared.clock(),
@@ -91,8 +87,8 @@ final class WorkerNode {
     NodeServices services =
         new NodeServices.WorkerServices(
             shared.health(
-                new NodeHealth.Identity(
-                    config.nodeId(), "worker", version, config.kafka().clusterId().orElse(null)),
+                config,
+                version,
                 HealthChecks.master(() -> pingMaster(http, config.master().urls())),
                 nodeResources),
             shared.kafkaStatus(),

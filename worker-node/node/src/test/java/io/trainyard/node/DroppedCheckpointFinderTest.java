@@ -19,7 +19,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.node.store.DroppedCheckpoints;
+import io.trainyard.store.blob.DroppedCheckpoints;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

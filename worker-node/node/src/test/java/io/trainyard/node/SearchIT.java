@@ -20,13 +20,14 @@ import io.trainyard.node.master.MasterDependencies;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.messaging.HeartbeatReader;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.KafkaJournal;
-import io.trainyard.node.messaging.KafkaRecordSender;
-import io.trainyard.node.messaging.KafkaTestBroker;
+import io.trainyard.node.messaging.LogJournal;
+import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.Worker;
+import io.trainyard.store.kafka.KafkaTestBroker;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,7 +50,7 @@ class SearchIT {
   @Test
   void aSearchGoesOnWithANewMasterAndEndsWithItsBestModelLabelled() throws Exception {
     try (KafkaTestBroker kafka = KafkaTestBroker.start(home);
-        KafkaJournal journal = new KafkaJournal(kafka.clients())) {
+        LogJournal journal = new LogJournal(kafka.log())) {
       journal.start().get(10, TimeUnit.SECONDS);
       SearchService searches =
           new SearchService(
@@ -59,14 +60,14 @@ class SearchIT {
               (run, registry) -> StateExplanation.of(run),
               run -> {},
               Clock.systemUTC());
-      try (TestWorker one = new TestWorker("worker-1", kafka.clients());
-          TestWorker two = new TestWorker("worker-2", kafka.clients())) {
+      try (TestWorker one = new TestWorker("worker-1", kafka.log());
+          TestWorker two = new TestWorker("worker-2", kafka.log())) {
         String search;
-        try (TestMaster first = new TestMaster("master-1", kafka.clients())) {
+        try (TestMaster first = new TestMaster("master-1", kafka.log())) {
           search = searches.submit(request(), "key").searchId();
           await().atMost(SOON).until(() -> searches.find(search).submittedTrials() >= 3);
         }
-        try (TestMaster second = new TestMaster("master-2", kafka.clients())) {
+        try (TestMaster second = new TestMaster("master-2", kafka.log())) {
           await().atMost(SOON).until(() -> searches.find(search).endedAt() != null);
         }
         check(searches.find(search));
@@ -102,21 +103,21 @@ class SearchIT {
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final SystemScheduler timer = new SystemScheduler("master-timer");
-    private final KafkaJournal journal;
-    private final KafkaRecordSender sender;
+    private final LogJournal journal;
+    private final RecordSender sender;
     private final HeartbeatReader heartbeats;
 
-    TestMaster(String id, KafkaClients clients) throws Exception {
-      journal = new KafkaJournal(clients);
+    TestMaster(String id, RecordLog log) throws Exception {
+      journal = new LogJournal(log);
       journal.start().get(10, TimeUnit.SECONDS);
-      sender = new KafkaRecordSender(clients.producer(id, Duration.ofSeconds(8)), id + "-send");
+      sender = new RecordSender(log, id, Duration.ofSeconds(8));
       MasterCore core = new MasterCore(id, dependencies());
       journal.listen(
           (entry, decision, registry) ->
               thread.execute(() -> core.onJournalEntry(entry, decision, registry)));
       heartbeats =
           new HeartbeatReader(
-              clients, (heartbeat, at) -> thread.execute(() -> core.onHeartbeat(heartbeat, at)));
+              log, (heartbeat, at) -> thread.execute(() -> core.onHeartbeat(heartbeat, at)));
       heartbeats.start();
       var unused =
           thread.scheduleWithFixedDelay(
@@ -127,16 +128,17 @@ class SearchIT {
       return new MasterDependencies(
           journal,
           timer,
-          (partition, task) -> sender.send(Topics.TASKS, partition, task.runId(), task),
+          (partition, task) ->
+              sender.send(new Partition(Topics.TASKS, partition), task.runId(), task),
           (master, number, offset) ->
               sender.send(
-                  Topics.HEARTBEATS,
-                  0,
+                  Partition.HEARTBEATS,
                   master,
                   new Heartbeat.Probe(master, number, offset, Instant.now())),
           ref -> new DatasetReadiness.Answer.Ready("dataset"),
           (run, encoder) -> new WeightsReadiness.Answer.Ready(),
-          () -> 0);
+          () -> 0,
+          () -> false);
     }
 
     @Override
@@ -151,19 +153,19 @@ class SearchIT {
 
   /** A worker with a simulated training. */
   private static final class TestWorker implements AutoCloseable {
-    private final KafkaJournal journal;
+    private final LogJournal journal;
     private final TimedTrainingBackend backend = new TimedTrainingBackend();
     private final Worker worker;
 
-    TestWorker(String id, KafkaClients clients) throws Exception {
-      journal = new KafkaJournal(clients);
+    TestWorker(String id, RecordLog log) throws Exception {
+      journal = new LogJournal(log);
       journal.start().get(10, TimeUnit.SECONDS);
       worker =
           Worker.announce(
               id,
               "http://127.0.0.1:1",
               Optional.empty(),
-              clients,
+              log,
               journal,
               backend,
               Clock.systemUTC(),

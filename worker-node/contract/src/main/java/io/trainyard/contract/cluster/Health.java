@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     with 200
  * @param copies how many copies of each chunk this cluster keeps
  * @param cluster Kafka's id of the cluster to which the node belongs; null if it is not configured
+ * @param mode {@value #EMBEDDED}, or null in a cluster
  */
 public record Health(
     State status,
@@ -20,9 +21,25 @@ public record Health(
     String version,
     int copies,
     List<Dependency> dependencies,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String cluster) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String cluster,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String mode) {
+  /** The mode in which one computer keeps everything in SQLite and in files. */
+  public static final String EMBEDDED = "embedded";
+
   public Health {
     dependencies = List.copyOf(dependencies);
+  }
+
+  /** The health of a node of a cluster. */
+  public Health(
+      State status,
+      String node,
+      String role,
+      String version,
+      int copies,
+      List<Dependency> dependencies,
+      @Nullable String cluster) {
+    this(status, node, role, version, copies, dependencies, cluster, null);
   }
 
   /** The health of a node without a configured cluster. */
@@ -47,7 +64,7 @@ public record Health(
    * The health of one service that the node needs.
    *
    * @param latencyMillis duration of the check; null if the service did not answer
-   * @param why the reason if it is not UP, and what that means for runs
+   * @param why the reason if it is not UP, and what that means for runs; or why it is not needed
    * @param codedReasons the same as {@code why}, for other languages; null from older nodes
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -7,6 +7,8 @@ package io.trainyard.contract.error;
 public enum ReasonCode {
   /** No worker is up. */
   NO_WORKER,
+  /** No worker is up, and one is being started. */
+  WORKER_STARTING,
   /** All slots are taken (busy workers, all workers, runs before it in the queue). */
   NO_FREE_WORKER,
   /** The next attempt starts after a delay (seconds, number of the last attempt). */

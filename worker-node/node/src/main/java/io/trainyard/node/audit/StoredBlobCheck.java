@@ -5,7 +5,7 @@ import io.trainyard.node.audit.AuditFindings.Invariant;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunBlobIds;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.store.CorruptBlobException;
+import io.trainyard.store.blob.CorruptBlobException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

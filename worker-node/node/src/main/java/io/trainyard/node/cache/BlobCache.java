@@ -6,10 +6,11 @@ import io.micrometer.core.instrument.Timer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.node.store.BlobCompression;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.Checksums;
-import io.trainyard.node.store.EncodedBlob;
+import io.trainyard.store.blob.BlobCompression;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.blob.EncodedBlob;
+import io.trainyard.store.cache.ChunkCache;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;
@@ -24,32 +25,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads chunks of datasets from Redis, or else from Cassandra, and then stores them in Redis.
- * Checks the hash of each chunk. Concurrent reads of one chunk share one request. Blocking;
- * failures are TrainyardExceptions and never come from Redis. Safe for use by any thread.
+ * Reads chunks of datasets from the cache, or else from the store, and then caches them. Checks the
+ * hash of each chunk. Concurrent reads of one chunk share one request. Blocking; failures are
+ * TrainyardExceptions and never come from the cache. Safe for use by any thread.
  */
 public final class BlobCache {
   private static final Logger log = LoggerFactory.getLogger(BlobCache.class);
 
-  private final RedisCache redis;
+  private final ChunkCache cache;
   private final BlobStore store;
   private final Counter hits;
   private final Counter misses;
   private final Counter corrupt;
-  private final Timer fromRedis;
-  private final Timer fromCassandra;
+  private final Timer fromCache;
+  private final Timer fromStore;
   private final Timer decoding;
   private final ConcurrentMap<String, CompletableFuture<CachedBlob>> pendingReads =
       new ConcurrentHashMap<>();
 
-  public BlobCache(RedisCache redis, BlobStore store, MeterRegistry meters) {
-    this.redis = redis;
+  public BlobCache(ChunkCache cache, BlobStore store, MeterRegistry meters) {
+    this.cache = cache;
     this.store = store;
     this.hits = meters.counter(MetricNames.CACHE_HITS);
     this.misses = meters.counter(MetricNames.CACHE_MISSES);
     this.corrupt = meters.counter(MetricNames.CACHE_CORRUPT);
-    this.fromRedis = meters.timer(MetricNames.CHUNK_READ, MetricNames.SOURCE, "redis");
-    this.fromCassandra = meters.timer(MetricNames.CHUNK_READ, MetricNames.SOURCE, "cassandra");
+    this.fromCache = meters.timer(MetricNames.CHUNK_READ, MetricNames.SOURCE, "redis");
+    this.fromStore = meters.timer(MetricNames.CHUNK_READ, MetricNames.SOURCE, store.source());
     this.decoding = meters.timer(MetricNames.CHUNK_DECODE);
   }
 
@@ -94,37 +95,42 @@ public final class BlobCache {
 
   /** The chunks among these that Redis has; empty if Redis does not answer. */
   public Optional<Set<String>> findCached(Collection<String> ids) {
-    return redis.findCached(ids);
+    return cache.findCached(ids);
+  }
+
+  /** For a run's log: where its chunks came from. */
+  public String describeReads(long hits, long misses) {
+    return cache.describeReads(hits, misses);
   }
 
   public CompletableFuture<Boolean> evict(String id) {
-    return redis.evict(id);
+    return cache.evict(id);
   }
 
   private CachedBlob fetch(String id, IntFunction<byte[]> arrays) {
-    Optional<CachedBlob> cached = fromRedis(id, arrays);
+    Optional<CachedBlob> cached = fromCache(id, arrays);
     if (cached.isPresent()) {
       hits.increment();
       return cached.get();
     }
     misses.increment();
-    return fromCassandra(id, arrays);
+    return fromStore(id, arrays);
   }
 
-  private Optional<CachedBlob> fromRedis(String id, IntFunction<byte[]> arrays) {
+  private Optional<CachedBlob> fromCache(String id, IntFunction<byte[]> arrays) {
     long start = System.nanoTime();
-    Optional<byte[]> bytes = redis.get(id);
+    Optional<byte[]> bytes = cache.get(id);
     if (bytes.isEmpty()) {
       return Optional.empty();
     }
-    fromRedis.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+    fromCache.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     EncodedBlob blob = new EncodedBlob(id, BlobCompression.ZSTD, ByteBuffer.wrap(bytes.get()));
     Optional<ByteBuffer> raw = raw(blob, arrays);
     if (raw.isEmpty()) {
       corrupt.increment();
       // The write to Redis may be skipped, and then the damaged value would stay for the next
       // reader.
-      var unused = redis.evict(id);
+      var unused = cache.evict(id);
       log.atWarn()
           .addKeyValue("chunk", id)
           .log("A chunk in Redis was damaged; it is read from Cassandra");
@@ -135,7 +141,7 @@ public final class BlobCache {
                 whole, true, bytes.get().length, CompletableFuture.completedFuture(true)));
   }
 
-  private CachedBlob fromCassandra(String id, IntFunction<byte[]> arrays) {
+  private CachedBlob fromStore(String id, IntFunction<byte[]> arrays) {
     long start = System.nanoTime();
     EncodedBlob blob =
         store
@@ -145,13 +151,13 @@ public final class BlobCache {
                     new TrainyardException(
                         ErrorCode.DATASET_NOT_FOUND,
                         "Chunk %s is no longer stored.".formatted(id)));
-    fromCassandra.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+    fromStore.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     Optional<ByteBuffer> raw = raw(blob, arrays);
     if (raw.isEmpty()) {
       blob = store.repair(id);
       raw = raw(blob, arrays);
     }
-    CompletableFuture<Boolean> inRedis = redis.put(id, Checksums.toArray(blob.bytes()));
+    CompletableFuture<Boolean> inRedis = cache.put(id, Checksums.toArray(blob.bytes()));
     return new CachedBlob(raw.orElseThrow(), false, blob.bytes().remaining(), inRedis);
   }
 

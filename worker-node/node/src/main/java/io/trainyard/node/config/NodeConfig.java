@@ -44,6 +44,14 @@ public interface NodeConfig {
   @WithConverter(Converters.FolderPath.class)
   Path dataDir();
 
+  /** The folder of the embedded mode. If it is set, the node uses no Kafka, Cassandra or Redis. */
+  @WithConverter(Converters.FolderPath.class)
+  Optional<Path> embeddedDir();
+
+  /** A file that a master keeps while it has work, for a supervisor that then starts a worker. */
+  @WithConverter(Converters.FolderPath.class)
+  Optional<Path> demandFile();
+
   /** A folder that contains MNIST's four IDX files. */
   @WithConverter(Converters.FolderPath.class)
   Optional<Path> mnistDir();

@@ -38,6 +38,12 @@ public final class NodeFlags {
       description = "load the maths library, print its state as one line of JSON, then exit")
   private boolean maths;
 
+  @Option(
+      names = "--move",
+      paramLabel = "to-cluster|to-embedded",
+      description = "copy all data between trainyard.embedded-dir and the cluster, then exit")
+  private @Nullable String move;
+
   private NodeFlags() {}
 
   /**
@@ -68,6 +74,11 @@ public final class NodeFlags {
   /** Whether the process only loads the maths library and prints its state. */
   public boolean maths() {
     return maths;
+  }
+
+  /** The direction, if the process only copies the data. */
+  public Optional<String> move() {
+    return Optional.ofNullable(move);
   }
 
   /** The settings by their full names, including {@code --role}. */

@@ -7,7 +7,7 @@ import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.store.BlobStore;
+import io.trainyard.store.blob.BlobStore;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;

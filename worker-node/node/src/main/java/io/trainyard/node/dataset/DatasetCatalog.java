@@ -9,13 +9,13 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.Checksums;
-import io.trainyard.node.store.CorruptBlobException;
-import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.store.DatasetTable.DatasetRow;
-import io.trainyard.node.store.DatasetTable.Listing;
-import io.trainyard.node.store.MissingReplicaRepair;
+import io.trainyard.store.blob.BlobReferences;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.blob.CorruptBlobException;
+import io.trainyard.store.table.DatasetTable;
+import io.trainyard.store.table.DatasetTable.DatasetRow;
+import io.trainyard.store.table.DatasetTable.Listing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Finds datasets and their manifests. A manifest is a blob whose hash is the id of the dataset, so
  * each read checks it. Blocking. Safe for use by any thread.
  */
-public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences {
+public final class DatasetCatalog implements BlobReferences {
   private static final Logger log = LoggerFactory.getLogger(DatasetCatalog.class);
   private static final int MIN_PREFIX_LENGTH = 4;
 

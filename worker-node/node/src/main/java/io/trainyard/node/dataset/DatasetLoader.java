@@ -12,9 +12,9 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.store.Checksums;
-import io.trainyard.node.store.CorruptBlobException;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.blob.CorruptBlobException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,10 +78,15 @@ public final class DatasetLoader implements AutoCloseable {
     log.atInfo()
         .addKeyValue("dataset", id)
         .addKeyValue("chunks", manifest.chunks())
-        .addKeyValue("fromRedis", reads.hits())
-        .addKeyValue("fromCassandra", reads.misses())
+        .addKeyValue("cached", reads.hits())
+        .addKeyValue("stored", reads.misses())
         .log("A dataset was loaded");
     return loaded;
+  }
+
+  /** For a run's log: where the chunks came from. */
+  public String describeReads(LoadedDataset dataset) {
+    return cache.describeReads(dataset.reads().hits(), dataset.reads().misses());
   }
 
   /** Loads other chunks in place of the dataset's own, such as its embeddings. */

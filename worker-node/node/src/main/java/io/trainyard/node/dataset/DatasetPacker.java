@@ -12,7 +12,7 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
-import io.trainyard.node.store.BlobRecord;
+import io.trainyard.store.blob.BlobRecord;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;

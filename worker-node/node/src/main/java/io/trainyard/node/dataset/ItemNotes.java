@@ -15,7 +15,7 @@ import io.trainyard.data.origin.OriginPage;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.StagedGroups;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

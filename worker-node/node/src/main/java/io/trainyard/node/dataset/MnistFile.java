@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.MnistFileName;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

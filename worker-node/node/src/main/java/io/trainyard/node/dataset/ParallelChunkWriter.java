@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.store.BlobRecord;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.BlobRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

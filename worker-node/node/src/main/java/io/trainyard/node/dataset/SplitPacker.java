@@ -3,7 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
-import io.trainyard.node.store.BlobRecord;
+import io.trainyard.store.blob.BlobRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

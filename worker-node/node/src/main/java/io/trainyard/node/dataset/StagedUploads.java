@@ -17,7 +17,7 @@ import io.trainyard.node.dataset.PendingUpload.UploadFiles;
 import io.trainyard.node.dataset.PendingUpload.UploadItems;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Uploads;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -42,6 +43,7 @@ public final class StagedUploads implements Uploads {
   private final UploadReader uploadReader;
   private final Publisher publisher;
   private final Clock clock;
+  private final AtomicLong uses = new AtomicLong();
   private final KeyedLocks locks = new KeyedLocks();
   private final Map<String, PendingUpload> pendingUploads = new ConcurrentHashMap<>();
   private final Map<String, PublishedUpload> publishedUploads = new ConcurrentHashMap<>();
@@ -68,8 +70,14 @@ public final class StagedUploads implements Uploads {
   /** The dataset of a published upload, for a repeated request to publish it. */
   private record PublishedUpload(String datasetId, String name, Instant expiresAt) {}
 
+  /** Grows with each upload that is staged or published. */
+  public long countUses() {
+    return uses.get();
+  }
+
   @Override
   public StagedUpload stage(DatasetUpload given) {
+    uses.incrementAndGet();
     String name = DatasetName.validate(given.name());
     DatasetUpload upload = new DatasetUpload(name, given.content(), given.options(), given.ask());
     String hashes = UploadDigest.ofFiles(upload.content());
@@ -188,6 +196,7 @@ public final class StagedUploads implements Uploads {
 
   @Override
   public StoreAnswer publish(String id, PublishRequest request) {
+    uses.incrementAndGet();
     return locks.withLock(
         id,
         () -> {

@@ -7,7 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

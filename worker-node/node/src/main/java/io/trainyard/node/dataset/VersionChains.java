@@ -6,7 +6,7 @@ import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.store.DatasetTable;
+import io.trainyard.store.table.DatasetTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

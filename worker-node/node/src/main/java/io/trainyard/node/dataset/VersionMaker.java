@@ -12,7 +12,7 @@ import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.service.UploadedFile;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

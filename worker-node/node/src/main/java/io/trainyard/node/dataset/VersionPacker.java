@@ -22,7 +22,7 @@ import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.node.dataset.AddedItems.Added;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
-import io.trainyard.node.store.BlobRecord;
+import io.trainyard.store.blob.BlobRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

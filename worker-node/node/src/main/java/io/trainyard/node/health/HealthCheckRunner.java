@@ -3,6 +3,7 @@ package io.trainyard.node.health;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.store.HealthCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * another broker is slow, not down. For one thread at a time.
  */
 final class HealthCheckRunner {
-  /** Longer than any client here waits for a dead server, see KafkaStatusService. */
+  /** Longer than any client here waits for a dead server, see RecordLog.status. */
   private static final Duration DOWN_AFTER = Duration.ofSeconds(6);
 
   private final HealthCheck check;

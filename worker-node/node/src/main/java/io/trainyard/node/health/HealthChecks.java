@@ -1,79 +1,21 @@
 package io.trainyard.node.health;
 
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.node.service.KafkaDiagnostics;
-import java.util.ArrayList;
+import io.trainyard.store.HealthCheck;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the health checks of a node, except {@link CassandraCheck}. */
+/** Creates the health checks of a node, except those of its stores. */
 public final class HealthChecks {
   private HealthChecks() {}
 
-  /** Returns if a service is up, else throws. */
-  @FunctionalInterface
-  public interface Ping {
-    void send() throws Exception;
-  }
-
-  /** Checks a service that either answers or does not. */
-  static HealthCheck ping(String name, boolean essential, String impact, Ping ping) {
-    return new HealthCheck(
-        name,
-        essential,
-        impact,
-        () -> {
-          long began = System.nanoTime();
-          ping.send();
-          return result(name, Health.State.UP, millisSince(began), null);
-        });
-  }
-
-  public static HealthCheck redis(Ping ping) {
-    return ping("redis", false, impact(ReasonCode.REDIS_DOWN), ping);
-  }
-
   /** The master, as a worker sees it. */
-  public static HealthCheck master(Ping ping) {
-    return ping("master", false, impact(ReasonCode.MASTER_DOWN), ping);
-  }
-
-  /** Kafka, without which no run can change its state. */
-  public static HealthCheck kafka(KafkaDiagnostics kafka) {
-    String name = "kafka";
-    String impact = impact(ReasonCode.KAFKA_DOWN);
-    return new HealthCheck(
-        name,
-        true,
-        impact,
-        () -> {
-          long began = System.nanoTime();
-          KafkaStatus status = kafka.status();
-          Health.State state = status.status();
-          return switch (state) {
-            case UP -> result(name, state, millisSince(began), null);
-            case DEGRADED ->
-                new Health.Dependency(
-                    name,
-                    state,
-                    millisSince(began),
-                    CodedReason.of(ReasonCode.KAFKA_DEGRADED, String.valueOf(status.why()))
-                        .sentence(),
-                    kafkaProblems(status));
-            case DOWN ->
-                new Health.Dependency(
-                    name,
-                    state,
-                    null,
-                    status.why() + ". " + impact,
-                    reasons(ReasonCode.KAFKA_DOWN));
-          };
-        });
+  public static HealthCheck master(HealthCheck.Ping ping) {
+    return HealthCheck.ofPing("master", ReasonCode.MASTER_DOWN, ping);
   }
 
   /**
@@ -103,8 +45,10 @@ public final class HealthChecks {
    *
    * @param liveWorkers number of workers that send heartbeats
    * @param taskPartitions number of partitions of the tasks topic; each worker needs one
+   * @param startsInTime whether a worker is started when there is work, and none is overdue
    */
-  public static HealthCheck workers(IntSupplier liveWorkers, IntSupplier taskPartitions) {
+  public static HealthCheck workers(
+      IntSupplier liveWorkers, IntSupplier taskPartitions, BooleanSupplier startsInTime) {
     String name = "workers";
     String impact = impact(ReasonCode.WORKERS_DOWN);
     return new HealthCheck(
@@ -114,7 +58,9 @@ public final class HealthChecks {
         () -> {
           int workers = liveWorkers.getAsInt();
           int served = taskPartitions.getAsInt();
-          if (workers == 0) {
+          if (workers == 0 && startsInTime.getAsBoolean()) {
+            return result(name, Health.State.UP, null, "A worker starts when there is work.");
+          } else if (workers == 0) {
             String why = "No worker sends heartbeats. " + impact;
             return degraded(name, why, reasons(ReasonCode.WORKERS_DOWN));
           } else if (workers > served) {
@@ -123,16 +69,6 @@ public final class HealthChecks {
           }
           return result(name, Health.State.UP, null, null);
         });
-  }
-
-  private static List<CodedReason> kafkaProblems(KafkaStatus status) {
-    List<CodedReason> coded = status.codedReasons();
-    if (coded == null) {
-      return reasons(ReasonCode.KAFKA_DEGRADED, String.valueOf(status.why()));
-    }
-    List<CodedReason> problems = new ArrayList<>(reasons(ReasonCode.KAFKA_RUNS_CONTINUE));
-    problems.addAll(coded);
-    return problems;
   }
 
   /** The plain English of an outage says only what it means; the check says what it has seen. */
@@ -146,10 +82,6 @@ public final class HealthChecks {
 
   private static Health.Dependency degraded(String name, String why, List<CodedReason> reasons) {
     return new Health.Dependency(name, Health.State.DEGRADED, null, why, reasons);
-  }
-
-  private static double millisSince(long began) {
-    return (System.nanoTime() - began) / 1e6;
   }
 
   private static Health.Dependency result(

@@ -2,8 +2,9 @@ package io.trainyard.node.health;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.service.HealthProbe;
+import io.trainyard.store.HealthCheck;
+import io.trainyard.store.NamedThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +35,10 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
    * The node that is checked.
    *
    * @param cluster Kafka's id of its cluster; null if it is not configured
+   * @param mode as in {@link Health}
    */
-  public record Identity(String node, String role, String version, @Nullable String cluster) {}
+  public record Identity(
+      String node, String role, String version, @Nullable String cluster, @Nullable String mode) {}
 
   /**
    * @param replicationFactor the number of replicas that the cluster keeps of each blob
@@ -94,7 +97,8 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
         identity.version,
         replicationFactor.getAsInt(),
         found,
-        identity.cluster);
+        identity.cluster,
+        identity.mode);
   }
 
   private static Health.State overallEffect(HealthCheck check, Health.State state) {

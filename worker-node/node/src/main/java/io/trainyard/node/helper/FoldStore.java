@@ -7,6 +7,7 @@ import io.trainyard.engine.train.FoldLearner;
 import io.trainyard.engine.train.FoldProgress;
 import io.trainyard.engine.train.FoldResult;
 import io.trainyard.engine.train.FoldState;
+import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The jobs of folds and their results in the exchange. Each is a small head, which is stored last,
- * and the arrays of a fold. The methods throw a RedisException if Redis does not answer.
+ * and the arrays of a fold. The methods throw an ExchangeException if Redis does not answer.
  */
 record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   private static final String START = ":start:";

@@ -1,10 +1,11 @@
 package io.trainyard.node.helper;
 
-import io.lettuce.core.RedisException;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.AveragedNumbers;
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -88,7 +89,7 @@ public final class HelperSession implements Runnable {
       leave();
     } catch (HelpStoppedException e) {
       leave();
-    } catch (RedisException e) {
+    } catch (ExchangeException e) {
       LOG.debug("Redis fails; this worker offers its help again later", e);
     } catch (IOException | RuntimeException e) {
       // Help is optional, so no fault may end the thread on which this worker's own runs train.
@@ -105,7 +106,7 @@ public final class HelperSession implements Runnable {
   private void leave() {
     try {
       send(new HelperMessage.Left(workerId));
-    } catch (RedisException e) {
+    } catch (ExchangeException e) {
       LOG.debug("the owner will notice that this helper is silent", e);
     }
   }

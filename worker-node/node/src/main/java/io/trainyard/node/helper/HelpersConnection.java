@@ -4,6 +4,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.AveragedNumbers;
 import io.trainyard.engine.train.HelperWorkers.ParameterSink;
+import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +18,14 @@ import java.util.function.LongSupplier;
 final class HelpersConnection {
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
-  private final RedisBackoff redis;
+  private final ExchangeBackoff redis;
   private final List<StoredArray> stored = new ArrayList<>();
   private int resultLength;
 
   HelpersConnection(WorkerExchange exchange, ExchangeKeys keys, LongSupplier nanoTime) {
     this.exchange = exchange;
     this.keys = keys;
-    this.redis = new RedisBackoff(keys.runId(), nanoTime);
+    this.redis = new ExchangeBackoff(keys.runId(), nanoTime);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * One worker's view of the open jobs of an attempt, and of who works on them. A claim expires
  * unless it is renewed, so nobody has to notice that a worker is lost. The methods throw a {@link
- * RedisException} if Redis does not answer.
+ * ExchangeException} if Redis does not answer.
  */
 public final class JobBoard {
   /** How long the job of a lost worker stays undone, at most. */
@@ -21,18 +23,18 @@ public final class JobBoard {
   /** Short, because a run that the helper gets has to wait for it. */
   private static final Duration HELPER_WAIT = Duration.ofMillis(100);
 
-  private final RedisExchange exchange;
+  private final WorkerExchange exchange;
   private final ExchangeKeys keys;
   private final String list;
   private final String worker;
   private final Duration claimTime;
 
-  public JobBoard(RedisExchange exchange, ExchangeKeys keys, String worker, Duration claimTime) {
+  public JobBoard(WorkerExchange exchange, ExchangeKeys keys, String worker, Duration claimTime) {
     this(exchange, keys, keys.jobs(), worker, claimTime);
   }
 
   private JobBoard(
-      RedisExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
+      WorkerExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
     this.list = list;
     this.exchange = exchange;
     this.keys = keys;

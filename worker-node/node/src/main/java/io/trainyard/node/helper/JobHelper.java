@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.lettuce.core.RedisException;
+import io.trainyard.store.cache.ExchangeException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -86,7 +86,7 @@ public final class JobHelper implements JobHelp {
             });
       }
       finished.addAll(claimed);
-    } catch (RedisException e) {
+    } catch (ExchangeException e) {
       // A release would wait for Redis once more.
       throw e;
     } catch (RuntimeException e) {

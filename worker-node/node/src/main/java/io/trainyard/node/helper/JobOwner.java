@@ -20,7 +20,7 @@ public final class JobOwner {
   private final JobBoard board;
   private final SharedJobs jobs;
   private final Listener listener;
-  private final RedisBackoff redis;
+  private final ExchangeBackoff redis;
   private final Set<String> open = new LinkedHashSet<>();
 
   /** Follows the work. Each method may throw to stop it. */
@@ -41,7 +41,7 @@ public final class JobOwner {
     this.board = board;
     this.jobs = jobs;
     this.listener = listener;
-    this.redis = new RedisBackoff(board.runId(), nanoTime);
+    this.redis = new ExchangeBackoff(board.runId(), nanoTime);
   }
 
   /** Returns when the results of these jobs are stored. */
@@ -85,7 +85,7 @@ public final class JobOwner {
   }
 
   /** For other requests of the attempt, which are to pause together with those of this owner. */
-  RedisBackoff redis() {
+  ExchangeBackoff redis() {
     return redis;
   }
 

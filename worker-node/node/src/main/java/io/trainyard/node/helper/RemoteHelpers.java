@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.HelperWorkers;
 import io.trainyard.engine.train.Round;
+import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

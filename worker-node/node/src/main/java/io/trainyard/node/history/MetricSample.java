@@ -3,6 +3,7 @@ package io.trainyard.node.history;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.table.MetricPosition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

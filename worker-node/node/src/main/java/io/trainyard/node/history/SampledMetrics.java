@@ -4,6 +4,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.service.Runs;
+import io.trainyard.store.table.MetricStore;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -5,12 +5,16 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.KeyPartitioner;
-import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -24,46 +28,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies metrics and log lines from Kafka to the run history, on its own thread. Offsets are
+ * Copies metrics and log lines from the log to the run history, on its own thread. Offsets are
  * committed after a write, and writing the same records again has no effect, so none is lost or
  * duplicated if the process ends. If the history is unavailable, the same records are tried again.
  */
 public final class TelemetryArchiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TelemetryArchiver.class);
-  private static final String GROUP = "trainyard.history";
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(30);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-  private static final List<TopicPartition> PARTITIONS =
-      Stream.of(Topics.METRICS, Topics.LOGS)
-          .flatMap(
-              topic ->
-                  IntStream.range(0, topic.partitions())
-                      .mapToObj(i -> new TopicPartition(topic.topicName(), i)))
-          .toList();
+  private static final List<Partition> PARTITIONS = Partition.allOf(Topics.METRICS, Topics.LOGS);
 
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
   private final HistoryWriter writer;
   private final TelemetryDecoder decoder;
   private final Counter written;
   private final AtomicLong lag = new AtomicLong();
   private final StoredTelemetryWaiters waiters = new StoredTelemetryWaiters();
-  private final Map<TopicPartition, Long> storedOffsets = new ConcurrentHashMap<>();
+  private final Map<Partition, Long> storedOffsets = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
   private Duration retryDelay = FIRST_RETRY_DELAY;
@@ -73,14 +60,13 @@ public final class TelemetryArchiver implements AutoCloseable {
    * @param removed whether a run was removed
    */
   public TelemetryArchiver(
-      KafkaClients clients,
+      RecordLog log,
       HistorySink sink,
       HistoryLogLineFilter lineFilter,
       Predicate<String> removed,
       MeterRegistry meters) {
     // As many records as fit into the time limit of a write.
-    Map<String, Object> own = Map.of("group.id", GROUP, "max.poll.records", HistorySink.MAX_BATCH);
-    this.consumer = clients.consumer("history", own);
+    this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH);
     this.writer = new HistoryWriter(sink, removed);
     this.decoder =
         new TelemetryDecoder(
@@ -95,8 +81,8 @@ public final class TelemetryArchiver implements AutoCloseable {
   }
 
   /**
-   * Completes when the history contains everything that Kafka has of these runs now. Fails if Kafka
-   * is unavailable. Never completes while the history is unavailable or after {@link #close}.
+   * Completes when the history contains everything that the log has of these runs now. Fails if the
+   * log is unavailable. Never completes while the history is unavailable or after {@link #close}.
    */
   public CompletableFuture<Void> whenStored(Collection<String> runIds) {
     return waiters.whenStored(runIds);
@@ -112,7 +98,7 @@ public final class TelemetryArchiver implements AutoCloseable {
    * records were read.
    */
   public OptionalLong storedBefore(Topics topic, String runId) {
-    Long offset = storedOffsets.get(KeyPartitioner.topicPartitionOf(topic, runId));
+    Long offset = storedOffsets.get(Partition.ofKey(topic, runId));
     return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
   }
 
@@ -121,10 +107,10 @@ public final class TelemetryArchiver implements AutoCloseable {
   public void close() {
     closed.countDown();
     if (!thread.isAlive()) {
-      consumer.close(CloseOptions.timeout(Duration.ZERO));
+      reader.close();
       return;
     }
-    consumer.wakeup();
+    reader.wakeup();
     try {
       thread.join(CLOSE_TIMEOUT.toMillis());
     } catch (InterruptedException e) {
@@ -133,36 +119,37 @@ public final class TelemetryArchiver implements AutoCloseable {
   }
 
   private void run() {
-    consumer.assign(PARTITIONS);
+    reader.assign(PARTITIONS);
     while (!isClosed()) {
       try {
-        store(consumer.poll(POLL));
+        store(reader.poll(POLL));
         measureLag();
         if (!isClosed()) {
-          PARTITIONS.forEach(p -> storedOffsets.put(p, consumer.position(p)));
-          waiters.completeReached(consumer);
+          PARTITIONS.forEach(p -> storedOffsets.put(p, reader.position(p)));
+          waiters.completeReached(reader);
         }
-      } catch (WakeupException | InterruptException e) {
+      } catch (LogException.Interrupted e) {
         LOG.atDebug().log("The copying of telemetry to the history has ended");
         break;
-      } catch (KafkaException e) {
-        LOG.atWarn().addKeyValue("why", e.getMessage()).log("The history waits for Kafka");
+      } catch (LogException e) {
+        LOG.atWarn().addKeyValue("why", e.getMessage()).log("The history waits for the log");
         awaitRetry();
       }
     }
-    consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
+    reader.close();
   }
 
-  private void store(ConsumerRecords<String, byte[]> records) {
+  private void store(List<LogRecord> records) {
     if (records.isEmpty()) {
       return;
     }
     TelemetryDecoder.TelemetryBatch batch = decoder.decode(records);
     while (!isClosed()) {
       if (write(batch)) {
-        Map<TopicPartition, OffsetAndMetadata> next = records.nextOffsets();
+        Map<Partition, Long> next = new HashMap<>();
+        records.forEach(record -> next.put(record.partition(), record.offset() + 1));
         // If the commit fails, a restart writes the same records again without effect.
-        consumer.commitAsync(next, null);
+        reader.commit(next);
         written.increment(batch.size());
         retryDelay = FIRST_RETRY_DELAY;
         return;
@@ -177,12 +164,12 @@ public final class TelemetryArchiver implements AutoCloseable {
       writer.write(batch);
       return true;
     } catch (InterruptedException e) {
-      throw new InterruptException(e);
+      throw new LogException.Interrupted(e);
     } catch (ExecutionException | CompletionException | TimeoutException | TrainyardException e) {
       LOG.atWarn()
           .addKeyValue("records", batch.size())
           .addKeyValue("why", String.valueOf(e.getMessage()))
-          .log("The history cannot be written at the moment; the records stay in Kafka");
+          .log("The history cannot be written at the moment; the records stay in the log");
       return false;
     }
   }
@@ -193,27 +180,27 @@ public final class TelemetryArchiver implements AutoCloseable {
         LOG.atDebug().log("The copying of telemetry to the history has ended");
       }
     } catch (InterruptedException e) {
-      throw new InterruptException(e);
+      throw new LogException.Interrupted(e);
     }
     Duration doubled = retryDelay.multipliedBy(2);
     retryDelay = doubled.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : doubled;
   }
 
   private void measureLag() {
-    lag.set(PARTITIONS.stream().mapToLong(p -> consumer.currentLag(p).orElse(0)).sum());
+    lag.set(PARTITIONS.stream().mapToLong(reader::lag).sum());
   }
 
-  /** The consumer does not update its own lag while nothing is fetched. */
-  private void measureLagWithUnwritten(ConsumerRecords<String, byte[]> unwritten) {
+  /** A reader does not update its own lag while nothing is fetched. */
+  private void measureLagWithUnwritten(List<LogRecord> unwritten) {
     try {
       long unread =
-          consumer.endOffsets(PARTITIONS).entrySet().stream()
-              .mapToLong(end -> end.getValue() - consumer.position(end.getKey()))
+          reader.endOffsets(PARTITIONS).entrySet().stream()
+              .mapToLong(end -> end.getValue() - reader.position(end.getKey()))
               .sum();
-      lag.set(unread + unwritten.count());
-    } catch (WakeupException | InterruptException e) {
+      lag.set(unread + unwritten.size());
+    } catch (LogException.Interrupted e) {
       throw e;
-    } catch (KafkaException e) {
+    } catch (LogException e) {
       LOG.atDebug().setCause(e).log("The lag of the history is unknown at the moment");
     }
   }

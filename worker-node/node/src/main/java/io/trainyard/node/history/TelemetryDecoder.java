@@ -5,7 +5,7 @@ import io.trainyard.contract.codec.RecordCodec.Decoded;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KafkaRecordCodec;
+import io.trainyard.store.log.LogRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 
 /** Decodes records and selects those that the history keeps. Counts and skips foreign records. */
 final class TelemetryDecoder {
@@ -46,11 +44,11 @@ final class TelemetryDecoder {
     }
   }
 
-  TelemetryBatch decode(ConsumerRecords<String, byte[]> records) {
+  TelemetryBatch decode(List<LogRecord> records) {
     List<Metric> metrics = new ArrayList<>();
     List<LogLine> lines = new ArrayList<>();
-    for (ConsumerRecord<String, byte[]> record : records) {
-      if (record.topic().equals(Topics.METRICS.topicName())) {
+    for (LogRecord record : records) {
+      if (record.partition().topic() == Topics.METRICS) {
         decodeRecord(record, Metric.class).ifPresent(metrics::add);
       } else {
         decodeRecord(record, LogLine.class)
@@ -68,8 +66,8 @@ final class TelemetryDecoder {
     return runId != null && (attempt == null || lineFilter.counts(runId, attempt, offset));
   }
 
-  private <T> Optional<T> decodeRecord(ConsumerRecord<String, byte[]> record, Class<T> type) {
-    if (KafkaRecordCodec.decode(record, type) instanceof Decoded.Ours<T> ours) {
+  private <T> Optional<T> decodeRecord(LogRecord record, Class<T> type) {
+    if (record.decode(type) instanceof Decoded.Ours<T> ours) {
       return Optional.of(ours.value());
     }
     skipped.increment();

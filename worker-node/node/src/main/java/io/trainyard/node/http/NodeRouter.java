@@ -131,10 +131,13 @@ record NodeRouter(
       String version,
       HttpLimits limits,
       RequestExecutors executors) {
+    // Without brokers, control centers read the event streams.
     List<String> kafka =
-        config.kafka().advertised().orElse(config.kafka().bootstrap()).stream()
-            .map(HostPort::toString)
-            .toList();
+        config.embeddedDir().isPresent()
+            ? List.of()
+            : config.kafka().advertised().orElse(config.kafka().bootstrap()).stream()
+                .map(HostPort::toString)
+                .toList();
     new RunRoutes(master.runs()).addTo(handlers, executors.shortCalls());
     new RunMetricsRoute(master.runs(), executors.histories(), limits, version).addTo(handlers);
     new RunControlRoutes(master.runs()).addTo(handlers, executors.shortCalls());

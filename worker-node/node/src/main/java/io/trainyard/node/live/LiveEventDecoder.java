@@ -4,10 +4,9 @@ import io.micrometer.core.instrument.Counter;
 import io.trainyard.contract.codec.RecordCodec.Decoded;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.node.messaging.KafkaRecordCodec;
+import io.trainyard.store.log.LogRecord;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,17 +23,17 @@ final class LiveEventDecoder {
     this.skipped = skipped;
   }
 
-  Optional<LiveEvent> decode(int source, ConsumerRecord<String, byte[]> record) {
+  Optional<LiveEvent> decode(int source, LogRecord record) {
     return StreamSources.isMetrics(source) ? metric(source, record) : log(source, record);
   }
 
-  private Optional<LiveEvent> metric(int source, ConsumerRecord<String, byte[]> record) {
+  private Optional<LiveEvent> metric(int source, LogRecord record) {
     return decodeOurs(record, Metric.class)
         .map(m -> event(source, record, m.runId(), LiveEventJson.METRIC, m, () -> counts(m)))
         .filter(event -> event.stillCounts().getAsBoolean());
   }
 
-  private Optional<LiveEvent> log(int source, ConsumerRecord<String, byte[]> record) {
+  private Optional<LiveEvent> log(int source, LogRecord record) {
     return decodeOurs(record, LogLine.class)
         .map(l -> event(source, record, l.runId(), null, l, () -> counts(l, record.offset())))
         .filter(event -> event.stillCounts().getAsBoolean());
@@ -50,8 +49,8 @@ final class LiveEventDecoder {
     return runId == null || attempt == null || states.counting(runId).log(attempt, offset);
   }
 
-  private <T> Optional<T> decodeOurs(ConsumerRecord<String, byte[]> record, Class<T> type) {
-    if (KafkaRecordCodec.decode(record, type) instanceof Decoded.Ours<T> ours) {
+  private <T> Optional<T> decodeOurs(LogRecord record, Class<T> type) {
+    if (record.decode(type) instanceof Decoded.Ours<T> ours) {
       return Optional.of(ours.value());
     }
     skipped.increment();
@@ -60,7 +59,7 @@ final class LiveEventDecoder {
 
   private static LiveEvent event(
       int source,
-      ConsumerRecord<String, byte[]> record,
+      LogRecord record,
       @Nullable String runId,
       @Nullable String name,
       Object value,

@@ -3,10 +3,10 @@ package io.trainyard.node.live;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.kafka.common.TopicPartition;
 
 /** Converts the data of stream events to JSON on one line without control characters. */
 final class LiveEventJson {
@@ -33,16 +33,17 @@ final class LiveEventJson {
     return withoutTerminalControls(Json.text(value));
   }
 
-  static String gap(TopicPartition partition, long from, long to) {
+  static String gap(Partition partition, long from, long to) {
     String reason =
-        "Kafka no longer keeps %d records of %s".formatted(to - from, partition.topic());
-    return of(new Gap(reason, partition.topic(), partition.partition(), from, to));
+        "The log no longer keeps %d records of %s"
+            .formatted(to - from, partition.topic().topicName());
+    return of(new Gap(reason, partition.topic().topicName(), partition.number(), from, to));
   }
 
   static String changesGap(long from, long to) {
     String reason = "This node no longer keeps the state changes of that time";
-    TopicPartition journal = StreamSources.partition(StreamSources.JOURNAL);
-    return of(new Gap(reason, journal.topic(), journal.partition(), from, to));
+    Partition journal = StreamSources.partition(StreamSources.JOURNAL);
+    return of(new Gap(reason, journal.topic().topicName(), journal.number(), from, to));
   }
 
   /**

@@ -5,10 +5,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.RecordLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,13 +20,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a node's event streams: log lines, metrics, states and results, read from Kafka once and
+ * Serves a node's event streams: log lines, metrics, states and results, read from the log once and
  * sent to any number of clients. Create it before the journal is replayed, so that it sees every
  * state change. Thread-safe.
  */
@@ -36,7 +36,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   private static final long RETRY_MILLIS = 500;
   private static final long POLL_MILLIS = 20;
 
-  private final KafkaClients clients;
+  private final RecordLog log;
   private final String clusterId;
   private final JournalRunStates states;
   private final LiveStreamLimits limits;
@@ -57,19 +57,19 @@ public final class LiveStream implements EventStreams, AutoCloseable {
    * @param clusterId a permanent id, so that event ids of other clusters are recognised
    */
   public LiveStream(
-      KafkaClients clients,
+      RecordLog log,
       String clusterId,
       JournalRunStates states,
       MeterRegistry meters,
       LiveStreamLimits limits) {
-    this.clients = clients;
+    this.log = log;
     this.clusterId = clusterId;
     this.states = states;
     this.limits = limits;
     this.decoder =
         new LiveEventDecoder(states, meters.counter(MetricNames.RECORDS_SKIPPED, "reader", "live"));
     this.catchUp = new SubscriptionCatchUp(states, recentChanges, broadcaster);
-    this.tailReader = new TelemetryTailReader(clients, broadcaster, decoder);
+    this.tailReader = new TelemetryTailReader(log, broadcaster, decoder);
     this.stalled = meters.counter(MetricNames.LIVE_STALLED);
     // Registered at the start, because Prometheus cannot see an increase of a counter that appears
     // with its first event.
@@ -116,7 +116,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
                 () ->
                     new TrainyardException(
                         ErrorCode.KAFKA_UNAVAILABLE,
-                        "The event stream is not connected to Kafka yet; try again."));
+                        "The event stream is not ready yet; try again."));
     LiveSubscription stream =
         new LiveSubscription(
             scope, idCodec, resumed == null ? start : resumed, subscriber, this, limits);
@@ -131,7 +131,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
 
   /**
    * The id with which a new stream of a run starts at these offsets instead of at the beginning of
-   * the run. Empty until this stream is connected to Kafka.
+   * the run. Empty until this stream has found the end of the log.
    */
   public Optional<String> eventIdAt(String runId, long metricsOffset, long logsOffset) {
     StreamScope scope = StreamScope.of(runId);
@@ -185,7 +185,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
       SubscriptionCatchUp.Result result = catchUp.readNext(stream, reader);
       returnReader(reader);
       return result;
-    } catch (KafkaException e) {
+    } catch (LogException e) {
       stream.setCursorValidated(false);
       reader.close();
       throw e;
@@ -195,7 +195,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   private void tryCatchUp(LiveSubscription stream) {
     try {
       catchUp(stream);
-    } catch (KafkaException e) {
+    } catch (LogException e) {
       LOG.atWarn()
           .addKeyValue("why", e.getMessage())
           .log("Past events cannot be read at the moment; trying again");
@@ -209,7 +209,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   private PastEventReader borrowReader() {
     synchronized (idleReaders) {
       PastEventReader idle = idleReaders.poll();
-      return idle == null ? new PastEventReader(clients, decoder) : idle;
+      return idle == null ? new PastEventReader(log, decoder) : idle;
     }
   }
 

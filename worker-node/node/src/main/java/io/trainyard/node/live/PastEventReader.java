@@ -1,6 +1,10 @@
 package io.trainyard.node.live;
 
-import io.trainyard.node.messaging.KafkaClients;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,12 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
 
-/** Reads the events between two cursors from Kafka. For one thread at a time. */
+/** Reads the events between two cursors from the log. For one thread at a time. */
 final class PastEventReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final long READ_NANOS = Duration.ofSeconds(4).toNanos();
@@ -23,23 +23,20 @@ final class PastEventReader implements AutoCloseable {
   private static final int MIN_RECORDS_PER_SOURCE = 100;
 
   private final LiveEventDecoder decoder;
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
 
-  PastEventReader(KafkaClients clients, LiveEventDecoder decoder) {
+  PastEventReader(RecordLog log, LiveEventDecoder decoder) {
     this.decoder = decoder;
-    Map<String, Object> settings = new HashMap<>(KafkaClients.SHORT_FETCH_WAIT);
-    settings.put("auto.offset.reset", "none");
-    settings.put("max.partition.fetch.bytes", 512 * 1024);
-    this.consumer = clients.consumer("live-past", settings);
+    this.reader = log.reader("live-past", Reading.CATCH_UP);
   }
 
-  /** The first and the end offsets that Kafka has for these sources. */
+  /** The first and the end offsets that the log has for these sources. */
   AvailableRange bounds(List<Integer> sources) {
-    List<TopicPartition> requested = sources.stream().map(StreamSources::partition).toList();
+    List<Partition> requested = sources.stream().map(StreamSources::partition).toList();
     // Kafka's consumer warns about offsets of partitions that are not assigned to it.
-    consumer.assign(requested);
+    reader.assign(requested);
     return new AvailableRange(
-        cursor(consumer.beginningOffsets(requested)), cursor(consumer.endOffsets(requested)));
+        cursor(reader.firstOffsets(requested)), cursor(reader.endOffsets(requested)));
   }
 
   record AvailableRange(StreamCursor first, StreamCursor end) {}
@@ -57,13 +54,12 @@ final class PastEventReader implements AutoCloseable {
     Map<Integer, Deque<PastRecord>> records = new HashMap<>();
     open.forEach(source -> records.put(source, new ArrayDeque<>()));
     List<Integer> requested = List.copyOf(open);
-    consumer.assign(requested.stream().map(StreamSources::partition).toList());
-    consumer.resume(consumer.assignment());
-    requested.forEach(source -> consumer.seek(StreamSources.partition(source), from.at(source)));
+    reader.assign(requested.stream().map(StreamSources::partition).toList());
+    requested.forEach(source -> reader.seek(StreamSources.partition(source), from.at(source)));
     int enough = Math.max(MIN_RECORDS_PER_SOURCE, RECORDS_PER_READ / Math.max(1, requested.size()));
     long deadline = System.nanoTime() + READ_NANOS;
     while (!open.isEmpty() && System.nanoTime() < deadline) {
-      for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
+      for (LogRecord record : reader.poll(POLL)) {
         add(record, records, until);
       }
       open.removeIf(source -> of(records, source).size() >= enough || reaches(source, until));
@@ -77,11 +73,8 @@ final class PastEventReader implements AutoCloseable {
     return eventsBySource;
   }
 
-  private void add(
-      ConsumerRecord<String, byte[]> record,
-      Map<Integer, Deque<PastRecord>> records,
-      StreamCursor until) {
-    int source = StreamSources.sourceOf(new TopicPartition(record.topic(), record.partition()));
+  private void add(LogRecord record, Map<Integer, Deque<PastRecord>> records, StreamCursor until) {
+    int source = StreamSources.sourceOf(record.partition());
     if (record.offset() < until.at(source)) {
       of(records, source)
           .add(
@@ -95,14 +88,14 @@ final class PastEventReader implements AutoCloseable {
   }
 
   private boolean reaches(int source, StreamCursor until) {
-    return consumer.position(StreamSources.partition(source)) >= until.at(source);
+    return reader.position(StreamSources.partition(source)) >= until.at(source);
   }
 
   private void pause(int source) {
-    consumer.pause(List.of(StreamSources.partition(source)));
+    reader.pause(StreamSources.partition(source));
   }
 
-  private static StreamCursor cursor(Map<TopicPartition, Long> offsets) {
+  private static StreamCursor cursor(Map<Partition, Long> offsets) {
     StreamCursor cursor = StreamCursor.zero();
     offsets.forEach((partition, offset) -> cursor.set(StreamSources.sourceOf(partition), offset));
     return cursor;
@@ -110,6 +103,6 @@ final class PastEventReader implements AutoCloseable {
 
   @Override
   public void close() {
-    consumer.close(CloseOptions.timeout(Duration.ZERO));
+    reader.close();
   }
 }

@@ -1,7 +1,7 @@
 package io.trainyard.node.live;
 
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KeyPartitioner;
+import io.trainyard.store.log.Partition;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +22,8 @@ record StreamScope(@Nullable String runId, List<Integer> sources) {
         runId,
         List.of(
             StreamSources.JOURNAL,
-            StreamSources.metrics(KeyPartitioner.partitionOf(Topics.METRICS, runId)),
-            StreamSources.logs(KeyPartitioner.partitionOf(Topics.LOGS, runId))));
+            StreamSources.metrics(Partition.ofKey(Topics.METRICS, runId).number()),
+            StreamSources.logs(Partition.ofKey(Topics.LOGS, runId).number())));
   }
 
   /** The sources without the journal. */

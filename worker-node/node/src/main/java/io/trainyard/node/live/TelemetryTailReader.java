@@ -1,22 +1,18 @@
 package io.trainyard.node.live;
 
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.contract.topic.Topics;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.InvalidOffsetException;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,24 +21,18 @@ final class TelemetryTailReader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TelemetryTailReader.class);
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
-  private static final List<TopicPartition> PARTITIONS =
-      IntStream.range(StreamSources.JOURNAL + 1, StreamSources.COUNT)
-          .mapToObj(StreamSources::partition)
-          .toList();
+  private static final List<Partition> PARTITIONS = Partition.allOf(Topics.METRICS, Topics.LOGS);
 
   private final LiveEventBroadcaster broadcaster;
   private final LiveEventDecoder decoder;
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
-  TelemetryTailReader(
-      KafkaClients clients, LiveEventBroadcaster broadcaster, LiveEventDecoder decoder) {
+  TelemetryTailReader(RecordLog log, LiveEventBroadcaster broadcaster, LiveEventDecoder decoder) {
     this.broadcaster = broadcaster;
     this.decoder = decoder;
-    Map<String, Object> settings = new HashMap<>(KafkaClients.LONG_FETCH_WAIT);
-    settings.put("auto.offset.reset", "none");
-    this.consumer = clients.consumer("live-tail", settings);
+    this.reader = log.reader("live-tail", Reading.TAIL);
     this.thread = NamedThreads.daemon("live-tail", this::run);
   }
 
@@ -54,9 +44,9 @@ final class TelemetryTailReader implements AutoCloseable {
   public void close() {
     closed.countDown();
     if (thread.isAlive()) {
-      consumer.wakeup();
+      reader.wakeup();
     } else {
-      consumer.close(CloseOptions.timeout(Duration.ZERO));
+      reader.close();
     }
   }
 
@@ -68,21 +58,21 @@ final class TelemetryTailReader implements AutoCloseable {
           seekToEnd();
           positioned = true;
         }
-        consumer.poll(POLL).forEach(this::publish);
-      } catch (WakeupException | InterruptException e) {
+        reader.poll(POLL).forEach(this::publish);
+      } catch (LogException.Interrupted e) {
         LOG.debug("The live tail ends");
         break;
-      } catch (InvalidOffsetException e) {
+      } catch (LogException.OffsetGone e) {
         LOG.warn("The position of the tail reader no longer exists; starting at the end", e);
         positioned = false;
-      } catch (KafkaException e) {
+      } catch (LogException e) {
         LOG.atWarn()
             .addKeyValue("why", e.getMessage())
             .log("New metrics and logs cannot be read at the moment; trying again");
         pause();
       }
     }
-    consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
+    reader.close();
   }
 
   private void pause() {
@@ -96,19 +86,19 @@ final class TelemetryTailReader implements AutoCloseable {
   }
 
   private void seekToEnd() {
-    consumer.assign(PARTITIONS);
-    Map<TopicPartition, Long> ends = consumer.endOffsets(PARTITIONS);
+    reader.assign(PARTITIONS);
+    Map<Partition, Long> ends = reader.endOffsets(PARTITIONS);
     StreamCursor at = StreamCursor.zero();
     ends.forEach(
         (partition, end) -> {
-          consumer.seek(partition, end);
+          reader.seek(partition, end);
           at.set(StreamSources.sourceOf(partition), end);
         });
     broadcaster.startAt(at);
   }
 
-  private void publish(ConsumerRecord<String, byte[]> record) {
-    int source = StreamSources.sourceOf(new TopicPartition(record.topic(), record.partition()));
+  private void publish(LogRecord record) {
+    int source = StreamSources.sourceOf(record.partition());
     decoder
         .decode(source, record)
         .ifPresentOrElse(broadcaster::publish, () -> broadcaster.skip(source, record.offset() + 1));

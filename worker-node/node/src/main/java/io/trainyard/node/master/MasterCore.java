@@ -40,7 +40,12 @@ public final class MasterCore {
         new LostAttemptDetector(heartbeats, workers, dependencies.journal().registry());
     this.retryBackoff = new RetryBackoff(dependencies.timer(), dependencies.jitter());
     this.waitReasons =
-        new WaitReasons(dependencies.datasets(), dependencies.weights(), workers, retryBackoff);
+        new WaitReasons(
+            dependencies.datasets(),
+            dependencies.weights(),
+            workers,
+            retryBackoff,
+            dependencies.workerIsStarting());
     this.decisions = new DecisionAppender(dependencies.journal());
     this.claimTimeouts = new ClaimTimeouts(dependencies.timer());
     this.dispatcher = new Dispatcher(decisions, dependencies.tasks(), workers, waitReasons);

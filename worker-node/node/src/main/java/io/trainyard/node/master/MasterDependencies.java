@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.time.MonotonicTimer;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -9,6 +10,7 @@ import java.util.function.DoubleSupplier;
  *
  * @param timer used only for its monotonic time
  * @param jitter random numbers from 0 (inclusive) to 1 (exclusive)
+ * @param workerIsStarting whether a supervisor starts a worker for a run that has none
  */
 public record MasterDependencies(
     Journal journal,
@@ -17,4 +19,5 @@ public record MasterDependencies(
     KafkaProbeSender probes,
     DatasetReadiness datasets,
     WeightsReadiness weights,
-    DoubleSupplier jitter) {}
+    DoubleSupplier jitter,
+    BooleanSupplier workerIsStarting) {}

@@ -30,7 +30,7 @@ final class RunErrors {
   static TrainyardException outcomeUnknown(String runId, Throwable cause) {
     return of(
         ErrorCode.OUTCOME_UNKNOWN,
-        "Kafka did not acknowledge in time, so the outcome is unknown: ask again with the same"
+        "The journal did not acknowledge in time, so the outcome is unknown: ask again with the same"
             + " Idempotency-Key, or look for run "
             + runId
             + ".",

@@ -208,7 +208,7 @@ public final class SearchService implements Searches {
         e ->
             new TrainyardException(
                 ErrorCode.OUTCOME_UNKNOWN,
-                "Kafka did not acknowledge in time, so the outcome is unknown: ask again with the same"
+                "The journal did not acknowledge in time, so the outcome is unknown: ask again with the same"
                     + " Idempotency-Key, or look for search "
                     + event.searchId()
                     + ".",

@@ -9,7 +9,7 @@ import io.trainyard.contract.token.TokenList;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
 import io.trainyard.node.service.Tokens;
-import io.trainyard.node.store.TokenStore;
+import io.trainyard.store.table.TokenStore;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;

@@ -12,6 +12,7 @@ import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
 public final class WaitReasons {
@@ -19,12 +20,15 @@ public final class WaitReasons {
   private final WeightsReadiness weights;
   private final WorkerRegistry workers;
   private final RetryBackoff retryBackoff;
+  private final BooleanSupplier workerIsStarting;
 
   WaitReasons(
       DatasetReadiness datasets,
       WeightsReadiness weights,
       WorkerRegistry workers,
-      RetryBackoff retryBackoff) {
+      RetryBackoff retryBackoff,
+      BooleanSupplier workerIsStarting) {
+    this.workerIsStarting = workerIsStarting;
     this.datasets = datasets;
     this.weights = weights;
     this.workers = workers;
@@ -98,7 +102,8 @@ public final class WaitReasons {
   private StateExplanation explainSlots(Run run, RunRegistry registry) {
     long live = workers.all().stream().filter(workers::isUp).count();
     if (live == 0) {
-      return StateExplanation.of(ReasonCode.NO_WORKER);
+      return StateExplanation.of(
+          workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);
     return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));

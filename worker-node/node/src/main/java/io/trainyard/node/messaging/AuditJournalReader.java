@@ -4,32 +4,30 @@ import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.run.JournalEntry;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the journal once from its beginning with its own consumer. Blocks the calling thread. */
+/** Reads the journal once from its beginning with its own reader. Blocks the calling thread. */
 public final class AuditJournalReader {
-  private static final TopicPartition JOURNAL = new TopicPartition(Topics.JOURNAL.topicName(), 0);
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** How long to wait for the next record. */
   private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(30);
 
-  private final KafkaClients clients;
+  private final RecordLog log;
   private final LongSupplier nanos;
 
-  public AuditJournalReader(KafkaClients clients, LongSupplier nanos) {
-    this.clients = clients;
+  public AuditJournalReader(RecordLog log, LongSupplier nanos) {
+    this.log = log;
     this.nanos = nanos;
   }
 
@@ -53,26 +51,25 @@ public final class AuditJournalReader {
    * @throws TrainyardException KAFKA_UNAVAILABLE if no record arrives for 30 s
    */
   public void replay(long last, Listener listener) {
-    try (KafkaConsumer<String, byte[]> consumer = clients.journalReader("audit", Map.of())) {
-      consumer.assign(List.of(JOURNAL));
-      consumer.seekToBeginning(List.of(JOURNAL));
-      readUntil(consumer, last, listener);
-    } catch (KafkaException e) {
+    try (LogReader reader = log.reader("audit", Reading.REPLAY)) {
+      reader.assign(List.of(Partition.JOURNAL));
+      readUntil(reader, last, listener);
+    } catch (LogException e) {
       throw unavailable(e.getMessage(), e);
     }
   }
 
-  private void readUntil(KafkaConsumer<String, byte[]> consumer, long last, Listener listener) {
+  private void readUntil(LogReader reader, long last, Listener listener) {
     long read = -1;
     long lastArrival = nanos.getAsLong();
     while (read < last) {
-      ConsumerRecords<String, byte[]> records = consumer.poll(POLL);
+      List<LogRecord> records = reader.poll(POLL);
       if (!records.isEmpty()) {
         lastArrival = nanos.getAsLong();
       } else if (nanos.getAsLong() - lastArrival > SILENCE_TIMEOUT.toNanos()) {
         throw unavailable("no record arrived after offset " + read, null);
       }
-      for (ConsumerRecord<String, byte[]> record : records) {
+      for (LogRecord record : records) {
         if (record.offset() <= last) {
           deliver(record, listener);
         }
@@ -81,7 +78,7 @@ public final class AuditJournalReader {
     }
   }
 
-  private static void deliver(ConsumerRecord<String, byte[]> record, Listener listener) {
+  private static void deliver(LogRecord record, Listener listener) {
     if (JournalRecordDecoder.decode(record)
         instanceof RecordCodec.Decoded.Ours<JournalEvent> ours) {
       listener.entry(JournalRecordDecoder.toEntry(record, ours.value()));

@@ -2,38 +2,35 @@ package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.telemetry.Heartbeat;
-import io.trainyard.contract.topic.Topics;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads all new heartbeats on its own thread. */
 public final class HeartbeatReader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeartbeatReader.class);
-  private static final TopicPartition TOPIC = new TopicPartition(Topics.HEARTBEATS.topicName(), 0);
   private static final Duration POLL = Duration.ofMillis(500);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
   private final BiConsumer<Heartbeat, Instant> listener;
   private final Thread thread;
   private volatile boolean closed;
 
   /**
-   * @param listener called on the reader's thread with each heartbeat and its broker timestamp
+   * @param listener called on the reader's thread with each heartbeat and the log's timestamp
    */
-  public HeartbeatReader(KafkaClients clients, BiConsumer<Heartbeat, Instant> listener) {
-    this.consumer = clients.consumer("heartbeats", KafkaClients.LONG_FETCH_WAIT);
+  public HeartbeatReader(RecordLog log, BiConsumer<Heartbeat, Instant> listener) {
+    this.reader = log.reader("heartbeats", Reading.FOLLOW);
     this.listener = listener;
     this.thread = NamedThreads.daemon("heartbeat-read", this::run);
   }
@@ -43,22 +40,22 @@ public final class HeartbeatReader implements AutoCloseable {
   }
 
   private void run() {
-    consumer.assign(List.of(TOPIC));
-    consumer.seekToEnd(List.of(TOPIC));
+    reader.assign(List.of(Partition.HEARTBEATS));
+    reader.seekToEnd(Partition.HEARTBEATS);
     while (!closed) {
       try {
-        consumer.poll(POLL).forEach(this::handle);
-      } catch (WakeupException | InterruptException e) {
+        reader.poll(POLL).forEach(this::handle);
+      } catch (LogException.Interrupted e) {
         LOG.debug("heartbeat reading was interrupted to close");
-      } catch (KafkaException e) {
+      } catch (LogException e) {
         LOG.warn("heartbeats cannot be read at the moment; trying again", e);
       }
     }
-    consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+    reader.close();
   }
 
-  private void handle(ConsumerRecord<String, byte[]> record) {
-    var decoded = KafkaRecordCodec.decode(record, Heartbeat.class);
+  private void handle(LogRecord record) {
+    var decoded = record.decode(Heartbeat.class);
     if (decoded instanceof RecordCodec.Decoded.Ours<Heartbeat> ours) {
       listener.accept(ours.value(), Instant.ofEpochMilli(record.timestamp()));
     } else {
@@ -69,6 +66,6 @@ public final class HeartbeatReader implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    consumer.wakeup();
+    reader.wakeup();
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.store.log.RecordLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -14,8 +15,8 @@ import java.util.function.Function;
  * applies them in the same order. Thread-safe.
  */
 public interface Journal {
-  /** Maximum size of an event's JSON; the rest of the Kafka record is for the key and headers. */
-  int MAX_EVENT_BYTES = KafkaClients.MAX_RECORD_BYTES - (64 << 10);
+  /** Maximum size of an event's JSON; the rest of the record is for the key and headers. */
+  int MAX_EVENT_BYTES = RecordLog.MAX_RECORD_BYTES - (64 << 10);
 
   /**
    * Appends the event and reads it back.
@@ -46,8 +47,8 @@ public interface Journal {
   CompletableFuture<RunRegistry> whenApplied(long offset);
 
   /**
-   * Asks the brokers for the offset that the next record will get; 0 for an empty journal. Fails if
-   * the partition's leader does not answer.
+   * Asks the log for the offset that the next record will get; 0 for an empty journal. Fails if it
+   * does not answer.
    */
   CompletableFuture<Long> readEndOffset();
 

@@ -2,41 +2,34 @@ package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the journal on its own thread and applies each event to the run registry. */
 final class JournalReader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
-  private static final TopicPartition JOURNAL = new TopicPartition(Topics.JOURNAL.topicName(), 0);
   private static final Duration POLL = Duration.ofMillis(500);
 
   /** If there is nothing to replay, no record ends the first poll. */
   private static final Duration REPLAY_POLL = Duration.ofMillis(50);
 
-  /** There is nothing to commit, and more time would only go into waiting for the open fetch. */
-  private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
-
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
   private final Thread thread;
   private final List<Journal.Listener> listeners = new CopyOnWriteArrayList<>();
   private final JournalOffsetWaiters waiters = new JournalOffsetWaiters();
@@ -50,8 +43,8 @@ final class JournalReader implements AutoCloseable {
   private volatile long completeFrom;
   private volatile long replayEnd;
 
-  JournalReader(KafkaConsumer<String, byte[]> consumer) {
-    this.consumer = consumer;
+  JournalReader(LogReader reader) {
+    this.reader = reader;
     this.thread = NamedThreads.daemon("journal-read", this::run);
   }
 
@@ -107,41 +100,40 @@ final class JournalReader implements AutoCloseable {
   }
 
   private void run() {
-    consumer.assign(List.of(JOURNAL));
+    reader.assign(List.of(Partition.JOURNAL));
     long end = -1;
     while (!closed) {
       try {
         if (end < 0) {
-          end = consumer.endOffsets(List.of(JOURNAL)).getOrDefault(JOURNAL, 0L);
+          end = reader.endOffsets(List.of(Partition.JOURNAL)).getOrDefault(Partition.JOURNAL, 0L);
           seekToFirst(end);
           replayEnd = end;
         }
-        consumer.poll(caughtUp.isDone() ? POLL : REPLAY_POLL).forEach(this::handle);
-        lag = consumer.currentLag(JOURNAL).orElse(0);
-        if (!caughtUp.isDone() && consumer.position(JOURNAL) >= end) {
+        reader.poll(caughtUp.isDone() ? POLL : REPLAY_POLL).forEach(this::handle);
+        lag = reader.lag(Partition.JOURNAL);
+        if (!caughtUp.isDone() && reader.position(Partition.JOURNAL) >= end) {
           caughtUp.complete(registry);
         }
-      } catch (WakeupException | InterruptException e) {
+      } catch (LogException.Interrupted e) {
         LOG.debug("reading the journal was interrupted to close");
-      } catch (KafkaException e) {
+      } catch (LogException e) {
         LOG.warn("the journal cannot be read at the moment; trying again", e);
       }
     }
-    consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+    reader.close();
   }
 
   /** Reads everything if the journal is shorter than expected, because its end was lost. */
   private void seekToFirst(long end) {
     if (firstOffset > 0 && firstOffset <= end) {
       registry = RunRegistry.EMPTY.atOffset(firstOffset - 1);
-      consumer.seek(JOURNAL, firstOffset);
+      reader.seek(Partition.JOURNAL, firstOffset);
     } else {
       firstOffset = 0;
-      consumer.seekToBeginning(List.of(JOURNAL));
     }
   }
 
-  private void handle(ConsumerRecord<String, byte[]> record) {
+  private void handle(LogRecord record) {
     RecordCodec.Decoded<JournalEvent> decoded = JournalRecordDecoder.decode(record);
     if (decoded instanceof RecordCodec.Decoded.Ours<JournalEvent> ours) {
       apply(JournalRecordDecoder.toEntry(record, ours.value()));
@@ -207,10 +199,10 @@ final class JournalReader implements AutoCloseable {
   public void close() {
     closed = true;
     if (thread.isAlive()) {
-      consumer.wakeup();
+      reader.wakeup();
       awaitEnd();
     } else {
-      consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+      reader.close();
     }
     waiters.close();
   }

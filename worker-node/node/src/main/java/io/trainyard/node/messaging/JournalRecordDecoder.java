@@ -4,17 +4,17 @@ import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.RecordCodec.Decoded;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.node.run.JournalEntry;
+import io.trainyard.store.log.LogRecord;
 import java.time.Instant;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Converts journal records to events, in the same way for every reader. */
 final class JournalRecordDecoder {
   private JournalRecordDecoder() {}
 
   /** An event with a missing field counts as unreadable: applying it would fail on every node. */
-  static Decoded<JournalEvent> decode(ConsumerRecord<String, byte[]> record) {
-    Decoded<JournalEvent> decoded = KafkaRecordCodec.decode(record, JournalEvent.class);
+  static Decoded<JournalEvent> decode(LogRecord record) {
+    Decoded<JournalEvent> decoded = record.decode(JournalEvent.class);
     Optional<String> lacks =
         decoded instanceof Decoded.Ours<JournalEvent> ours
             ? Complete.lacks(ours.value())
@@ -32,7 +32,7 @@ final class JournalRecordDecoder {
     return event;
   }
 
-  static JournalEntry toEntry(ConsumerRecord<String, byte[]> record, JournalEvent event) {
+  static JournalEntry toEntry(LogRecord record, JournalEvent event) {
     return new JournalEntry(record.offset(), Instant.ofEpochMilli(record.timestamp()), event);
   }
 }

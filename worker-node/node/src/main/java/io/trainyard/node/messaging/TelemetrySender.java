@@ -9,6 +9,10 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogWriter;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -23,19 +27,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends metrics and log lines to Kafka. {@link #sendMetric} and {@link #sendLogLine} never block
+ * Sends metrics and log lines to the log. {@link #sendMetric} and {@link #sendLogLine} never block
  * and never throw: a separate thread sends from a bounded queue, which drops and counts the oldest
  * entry when it is full. Thread-safe.
  */
@@ -59,13 +56,13 @@ public final class TelemetrySender implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final BlockingQueue<QueueItem> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
-  private final KafkaProducer<String, byte[]> producer;
-  private final Admin admin;
+  private final LogWriter writer;
+  private final RecordLog log;
   private final Map<Topics, Counter> sent = new EnumMap<>(Topics.class);
   private final Map<Topics, Counter> lost = new EnumMap<>(Topics.class);
   private final Thread sender;
 
-  /** A flush blocks while Kafka is down, and later entries must not wait behind it. */
+  /** A flush blocks while the log is unavailable, and later entries must not wait behind it. */
   private final ExecutorService flusher =
       Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("telemetry-flush", task));
 
@@ -74,13 +71,13 @@ public final class TelemetrySender implements AutoCloseable {
   private sealed interface QueueItem {
     record QueuedRecord(Topics topic, String key, Object value) implements QueueItem {}
 
-    /** Reached when all earlier entries were passed to the producer. */
+    /** Reached when all earlier entries were passed to the writer. */
     record FlushMarker(CountDownLatch reached) implements QueueItem {}
   }
 
-  public TelemetrySender(KafkaClients clients, MeterRegistry meters) {
-    this.producer = clients.producer("telemetry", DELIVERY_TIMEOUT, LINGER);
-    this.admin = clients.admin("telemetry");
+  public TelemetrySender(RecordLog log, MeterRegistry meters) {
+    this.writer = log.writer("telemetry", DELIVERY_TIMEOUT, LINGER);
+    this.log = log;
     for (Topics topic : new Topics[] {Topics.METRICS, Topics.LOGS}) {
       String name = topic.topicName();
       sent.put(topic, meters.counter(MetricNames.TELEMETRY_SENT, "topic", name));
@@ -106,12 +103,12 @@ public final class TelemetrySender implements AutoCloseable {
    * @throws TrainyardException KAFKA_UNAVAILABLE
    */
   public StreamPosition metricsPosition(String runId) {
-    return endPosition(KeyPartitioner.topicPartitionOf(Topics.METRICS, runId));
+    return endPosition(Partition.ofKey(Topics.METRICS, runId));
   }
 
   /** The same for the run's next log line. */
   public StreamPosition logsPosition(String runId) {
-    return endPosition(KeyPartitioner.topicPartitionOf(Topics.LOGS, runId));
+    return endPosition(Partition.ofKey(Topics.LOGS, runId));
   }
 
   /** Sends the earlier entries without waiting for more. Does not block. */
@@ -144,8 +141,7 @@ public final class TelemetrySender implements AutoCloseable {
     }
     sender.interrupt();
     flusher.shutdownNow();
-    producer.close(Duration.ZERO);
-    admin.close(Duration.ZERO);
+    writer.close(Duration.ZERO);
   }
 
   private void enqueue(QueueItem.QueuedRecord entry) {
@@ -174,32 +170,28 @@ public final class TelemetrySender implements AutoCloseable {
           send(queuedRecord);
         } else if (queueItem instanceof QueueItem.FlushMarker flushMarker) {
           var unused =
-              CompletableFuture.runAsync(producer::flush, flusher)
+              CompletableFuture.runAsync(writer::flush, flusher)
                   .thenRun(flushMarker.reached::countDown);
         }
       }
-    } catch (InterruptedException | InterruptException | RejectedExecutionException e) {
+    } catch (InterruptedException | RejectedExecutionException e) {
       LOG.debug("The telemetry sender ends");
     }
   }
 
   private void send(QueueItem.QueuedRecord queued) {
     try {
-      ProducerRecord<String, byte[]> record =
-          KafkaRecordCodec.encode(
-              queued.topic,
-              KeyPartitioner.partitionOf(queued.topic, queued.key),
-              queued.key,
-              queued.value);
-      var unused = producer.send(record, (at, failure) -> recordOutcome(queued.topic, failure));
-    } catch (InterruptException e) {
-      throw e;
-    } catch (KafkaException | IllegalArgumentException e) {
+      Partition partition = Partition.ofKey(queued.topic, queued.key);
+      var unused =
+          writer
+              .send(RecordEncoder.encode(partition, queued.key, queued.value))
+              .whenComplete((offset, failure) -> recordOutcome(queued.topic, failure));
+    } catch (IllegalArgumentException e) {
       recordOutcome(queued.topic, e);
     }
   }
 
-  private void recordOutcome(Topics topic, @Nullable Exception failure) {
+  private void recordOutcome(Topics topic, @Nullable Throwable failure) {
     if (failure == null) {
       counter(sent, topic).increment();
       return;
@@ -219,15 +211,11 @@ public final class TelemetrySender implements AutoCloseable {
     return Objects.requireNonNull(counters.get(topic));
   }
 
-  private StreamPosition endPosition(TopicPartition partition) {
+  private StreamPosition endPosition(Partition partition) {
     try {
       long offset =
-          admin
-              .listOffsets(Map.of(partition, OffsetSpec.latest()))
-              .partitionResult(partition)
-              .get(POSITION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-              .offset();
-      return new StreamPosition(partition.partition(), offset);
+          log.endOffset(partition).get(POSITION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return new StreamPosition(partition.number(), offset);
     } catch (ExecutionException | TimeoutException e) {
       throw unavailable(partition, e);
     } catch (InterruptedException e) {
@@ -236,7 +224,7 @@ public final class TelemetrySender implements AutoCloseable {
     }
   }
 
-  private static TrainyardException unavailable(TopicPartition partition, Exception cause) {
+  private static TrainyardException unavailable(Partition partition, Exception cause) {
     return new TrainyardException(
         ErrorCode.KAFKA_UNAVAILABLE, "The end of " + partition + " cannot be read.", cause);
   }

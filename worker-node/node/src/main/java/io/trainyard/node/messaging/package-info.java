@@ -1,4 +1,4 @@
-/** Kafka: the journal, heartbeats, metrics, log lines, topics and the configuration of clients. */
+/** Writes and reads the journal, heartbeats, metrics and log lines as records of the log. */
 @NullMarked
 package io.trainyard.node.messaging;
 

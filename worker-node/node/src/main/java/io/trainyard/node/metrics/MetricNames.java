@@ -2,10 +2,10 @@ package io.trainyard.node.metrics;
 
 /** The names of the node's metrics. Prometheus shows the dots as underscores. */
 public final class MetricNames {
-  /** Metrics and log lines that Kafka acknowledged, by topic. */
+  /** Metrics and log lines that the log acknowledged, by topic. */
   public static final String TELEMETRY_SENT = "trainyard.telemetry.sent";
 
-  /** Metrics and log lines dropped: the queue was full or Kafka did not accept them in time. */
+  /** Metrics and log lines dropped: the queue was full or the log did not accept them in time. */
   public static final String TELEMETRY_LOST = "trainyard.telemetry.lost";
 
   /** Records skipped because they are foreign or unreadable, by reader. */
@@ -35,47 +35,11 @@ public final class MetricNames {
   /** Values in Redis with a wrong hash; each was deleted and read from Cassandra. */
   public static final String CACHE_CORRUPT = "trainyard.cache.corrupt";
 
-  /** Redis commands that failed or timed out. */
-  public static final String CACHE_FAILURES = "trainyard.cache.failures";
-
-  /** Chunks not written to Redis because too many writes were pending. */
-  public static final String CACHE_FILLS_SKIPPED = "trainyard.cache.fills.skipped";
-
-  /** State of the Redis circuit breaker: 0 closed, 1 half open, 2 open. */
-  public static final String CACHE_BREAKER = "trainyard.cache.breaker.state";
-
   /** Time to fetch a chunk, by {@link #SOURCE}. */
   public static final String CHUNK_READ = "trainyard.chunk.read";
 
   /** Time to decompress a chunk and check its hash. */
   public static final String CHUNK_DECODE = "trainyard.chunk.decode";
-
-  /** Blobs read from Cassandra whose bytes do not match their hash. */
-  public static final String CHUNKS_CORRUPT = "trainyard.chunks.corrupt";
-
-  /** Blobs written, by {@link #OUTCOME}: stored or present. */
-  public static final String BLOBS_WRITTEN = "trainyard.blobs.written";
-
-  /** Cassandra requests that only one replica answered, by {@link #OPERATION}: read or write. */
-  public static final String DEGRADED_OPERATIONS = "trainyard.degraded.operations";
-
-  /** Blobs and datasets with a missing replica. */
-  public static final String UNDER_REPLICATED = "trainyard.blobs.under.replicated";
-
-  /** Blobs without an undamaged replica, until they are stored again. */
-  public static final String BLOBS_LOST = "trainyard.blobs.lost";
-
-  /** Repairs of missing replicas, by {@link #OUTCOME}: copied, gone, lost or failed. */
-  public static final String SCRUBBED = "trainyard.blobs.scrubbed";
-
-  /** Damaged blobs found in Cassandra, by {@link #OUTCOME}: healed, unhealed or lost. */
-  public static final String BLOBS_DAMAGED = "trainyard.blobs.damaged";
-
-  /** Unreferenced blobs, by {@link #OUTCOME}: noticed, removed or kept after all. */
-  public static final String BLOBS_COLLECTED = "trainyard.blobs.collected";
-
-  /** Tag: {@code read} or {@code write}. */
-  public static final String OPERATION = "operation";
 
   /** Time to copy, encode, store and verify a checkpoint. */
   public static final String CHECKPOINT_SAVED = "trainyard.checkpoint.saved";
@@ -95,7 +59,7 @@ public final class MetricNames {
   /** Seconds for which this worker's runs were suspended because the journal was unavailable. */
   public static final String RUN_SUSPENDED = "trainyard.run.suspended";
 
-  /** Tag: {@code redis} or {@code cassandra}. */
+  /** Tag: {@code redis}, {@code cassandra} or {@code files}. */
   public static final String SOURCE = "source";
 
   public static final String OUTCOME = "outcome";

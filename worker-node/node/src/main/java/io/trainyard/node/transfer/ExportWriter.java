@@ -2,7 +2,7 @@ package io.trainyard.node.transfer;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;

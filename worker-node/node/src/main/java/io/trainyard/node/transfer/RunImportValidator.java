@@ -23,7 +23,7 @@ import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.store.BlobKind;
+import io.trainyard.store.blob.BlobKind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -14,7 +14,7 @@ import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -180,7 +180,7 @@ final class RunImporter {
         e ->
             new TrainyardException(
                 ErrorCode.OUTCOME_UNKNOWN,
-                "Kafka did not acknowledge in time, so it is unknown which runs were imported. Import"
+                "The journal did not acknowledge in time, so it is unknown which runs were imported. Import"
                     + " the same file again.",
                 e));
   }

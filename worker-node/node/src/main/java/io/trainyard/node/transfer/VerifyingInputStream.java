@@ -2,7 +2,7 @@ package io.trainyard.node.transfer;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

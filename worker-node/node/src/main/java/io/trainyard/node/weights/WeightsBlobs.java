@@ -2,9 +2,9 @@ package io.trainyard.node.weights;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.node.store.BlobContent;
-import io.trainyard.node.store.BlobKind;
-import io.trainyard.node.store.BlobStore;
+import io.trainyard.store.blob.BlobContent;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.trainyard.node.weights;
 
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

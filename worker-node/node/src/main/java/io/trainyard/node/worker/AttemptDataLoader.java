@@ -49,10 +49,7 @@ final class AttemptDataLoader {
         data.load(
             attemptSpec.datasetId(), (chunks, total) -> chunkLoaded(), control::retryUntilStop);
     reporter.info(loaded(dataset));
-    LOG.info(
-        "read {} chunks from Redis and {} from Cassandra",
-        dataset.reads().hits(),
-        dataset.reads().misses());
+    LOG.info(data.describeReads(dataset));
     return dataset;
   }
 

@@ -13,6 +13,7 @@ import io.trainyard.node.helper.RemoteHelpers;
 import io.trainyard.node.helper.SharedData;
 import io.trainyard.node.helper.WorkerLimit;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Trains the job of an attempt together with the workers that may help. Blocking. */
 record AttemptTrainer(
@@ -37,10 +38,10 @@ record AttemptTrainer(
     FoldLearner learner = new FoldLearner(job, resources.workerId(), System::nanoTime);
     reporter.info(
         "trains " + job.hyperparameters().folds() + " folds; the figures are their means");
-    Integer wanted = attemptSpec.spec().workers();
+    Integer wanted = wantedWorkers();
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     try (FoldWorkers workers =
-        (wanted == null ? learner.isShort() : wanted == 1)
+        !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
             ? FoldWorkers.only(learner)
             : new RemoteFolds(
                 board.ofFolds(), learner, reporter::workersMeasured, System::nanoTime)) {
@@ -50,7 +51,7 @@ record AttemptTrainer(
   }
 
   private RemoteHelpers helpers(TrainingJob job) {
-    Integer wanted = attemptSpec.spec().workers();
+    Integer wanted = wantedWorkers();
     WorkerLimit limit = WorkerLimit.of(wanted, job);
     if (wanted != null && limit.most() < wanted) {
       reporter.warn(
@@ -68,5 +69,15 @@ record AttemptTrainer(
         SharedData.of(job),
         reporter::workersMeasured,
         System::nanoTime);
+  }
+
+  /** The number stays without helpers, too: it decides how a batch is shared, and so the bits. */
+  private @Nullable Integer wantedWorkers() {
+    Integer wanted = attemptSpec.spec().workers();
+    if (wanted != null && wanted > 1 && !resources.exchange().reachesOthers()) {
+      reporter.info(
+          "one worker trains on all cores of this computer; several workers need the cluster");
+    }
+    return wanted;
   }
 }

@@ -7,11 +7,11 @@ import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.helper.CurrentHelp;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
-import io.trainyard.node.helper.RedisExchange;
 import io.trainyard.node.helper.RunToHelp;
-import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.messaging.TelemetrySender;
-import io.trainyard.node.store.BlobStore;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cache.WorkerExchange;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
       MeterRegistry meters,
       Clock clock,
       ExecutorService background,
-      RedisExchange exchange,
+      WorkerExchange exchange,
       WeightsSource weights) {}
 
   /**

@@ -3,11 +3,13 @@ package io.trainyard.node.worker;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.KafkaRecordCodec;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.FencedInstanceIdException;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,17 +37,12 @@ final class TaskConsumer implements AutoCloseable {
   /** A poll does not return for a decision or for the first partitions. */
   private static final Duration SHORT_POLL = Duration.ofMillis(50);
 
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-
-  /** Long enough for a crashed process to restart before Kafka reassigns its partitions. */
-  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(45);
-
-  private final KafkaConsumer<String, byte[]> consumer;
+  private final LogReader reader;
   private final Function<Task, CompletableFuture<Void>> claimer;
   private final Runnable onFenced;
   private final Consumer<List<Integer>> onAssignment;
   private final Thread thread;
-  private final Queue<ConsumerRecord<String, byte[]>> decided = new ConcurrentLinkedQueue<>();
+  private final Queue<LogRecord> decided = new ConcurrentLinkedQueue<>();
   private List<Integer> partitions = List.of();
   private volatile boolean closed;
 
@@ -65,28 +52,16 @@ final class TaskConsumer implements AutoCloseable {
    * @param onFenced called when another process has joined the group under this worker's id
    */
   TaskConsumer(
-      KafkaClients clients,
+      RecordLog log,
       String workerId,
       Function<Task, CompletableFuture<Void>> claims,
       Consumer<List<Integer>> onAssignment,
       Runnable onFenced) {
-    this.consumer = clients.consumer("tasks", settings(workerId));
+    this.reader = log.taskReader(workerId);
     this.claimer = claims;
     this.onAssignment = onAssignment;
     this.onFenced = onFenced;
     this.thread = NamedThreads.daemon("tasks", this::run);
-  }
-
-  private static Map<String, Object> settings(String workerId) {
-    Map<String, Object> settings = new HashMap<>();
-    settings.put("group.id", Topics.WORKER_GROUP);
-    settings.put("group.instance.id", workerId);
-    settings.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
-    settings.put("session.timeout.ms", Math.toIntExact(SESSION_TIMEOUT.toMillis()));
-    settings.put("heartbeat.interval.ms", 2_000);
-    settings.put("max.poll.interval.ms", 10_000);
-    settings.put("max.poll.records", 1);
-    return settings;
   }
 
   void start() {
@@ -94,33 +69,32 @@ final class TaskConsumer implements AutoCloseable {
   }
 
   private void run() {
-    consumer.subscribe(List.of(Topics.TASKS.topicName()));
     while (!closed) {
       try {
-        consumer.poll(pollTimeout()).forEach(this::handle);
+        reader.poll(pollTimeout()).forEach(this::handle);
         commitDecided();
         reportPartitions();
-      } catch (WakeupException | InterruptException e) {
+      } catch (LogException.Interrupted e) {
         LOG.debug("reading tasks was interrupted to close");
-      } catch (FencedInstanceIdException e) {
+      } catch (LogException.Fenced e) {
         LOG.error("another process uses this worker's id");
         closed = true;
         onFenced.run();
-      } catch (KafkaException e) {
+      } catch (LogException e) {
         LOG.warn("tasks cannot be read at the moment; trying again", e);
       }
     }
-    consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+    reader.close();
   }
 
   private Duration pollTimeout() {
-    return partitions.isEmpty() || !consumer.paused().isEmpty() ? SHORT_POLL : POLL;
+    return partitions.isEmpty() || reader.hasPaused() ? SHORT_POLL : POLL;
   }
 
-  private void handle(ConsumerRecord<String, byte[]> record) {
-    var decoded = KafkaRecordCodec.decode(record, Task.class);
+  private void handle(LogRecord record) {
+    var decoded = record.decode(Task.class);
     if (decoded instanceof RecordCodec.Decoded.Ours<Task> ours) {
-      consumer.pause(List.of(partitionOf(record)));
+      reader.pause(record.partition());
       var unused =
           claimer
               .apply(ours.value())
@@ -133,7 +107,7 @@ final class TaskConsumer implements AutoCloseable {
                   });
     } else {
       LOG.atWarn()
-          .addKeyValue("partition", record.partition())
+          .addKeyValue("partition", record.partition().number())
           .addKeyValue("offset", record.offset())
           .log("skipped a task record that cannot be read");
       decided.add(record);
@@ -143,23 +117,17 @@ final class TaskConsumer implements AutoCloseable {
   /** A failed commit is harmless: the task is delivered again and skipped. */
   private void commitDecided() {
     for (var record = decided.poll(); record != null; record = decided.poll()) {
-      TopicPartition partition = partitionOf(record);
-      if (consumer.assignment().contains(partition)) {
-        consumer.resume(List.of(partition));
-        consumer.commitAsync(
-            Map.of(partition, new OffsetAndMetadata(record.offset() + 1)),
-            (offsets, failure) -> {
-              if (failure != null) {
-                LOG.warn("a task's offset was not committed: {}", failure.getMessage());
-              }
-            });
+      Partition partition = record.partition();
+      if (reader.assignment().contains(partition)) {
+        reader.resume(partition);
+        reader.commit(Map.of(partition, record.offset() + 1));
       }
     }
   }
 
   private void reportPartitions() {
     Set<Integer> now = new HashSet<>();
-    consumer.assignment().forEach(partition -> now.add(partition.partition()));
+    reader.assignment().forEach(partition -> now.add(partition.number()));
     if (now.size() != partitions.size() || !now.containsAll(partitions)) {
       partitions = now.stream().sorted().toList();
       LOG.info("reads {} of {} task partitions", now.size(), Topics.TASKS.partitions());
@@ -167,13 +135,9 @@ final class TaskConsumer implements AutoCloseable {
     }
   }
 
-  private static TopicPartition partitionOf(ConsumerRecord<String, byte[]> record) {
-    return new TopicPartition(record.topic(), record.partition());
-  }
-
   @Override
   public void close() {
     closed = true;
-    consumer.wakeup();
+    reader.wakeup();
   }
 }

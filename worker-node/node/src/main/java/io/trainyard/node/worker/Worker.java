@@ -4,15 +4,15 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KafkaClients;
-import io.trainyard.node.messaging.KafkaJournal;
-import io.trainyard.node.messaging.KafkaRecordSender;
+import io.trainyard.node.messaging.LogJournal;
+import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.WorkerStatusSource;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
 import io.trainyard.node.worker.WorkerDependencies.ProcessExit;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,14 +22,14 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One worker process: connects {@link WorkerCore} with Kafka and threads. */
+/** One worker process: connects {@link WorkerCore} with the log and threads. */
 public final class Worker implements WorkerStatusSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final Duration HEARTBEAT_DELIVERY_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(13);
 
   private final SystemScheduler timer;
-  private final KafkaRecordSender sender;
+  private final RecordSender sender;
   private final WorkerCore core;
   private final TaskConsumer taskConsumer;
   private final TrainingBackend backend;
@@ -46,18 +46,16 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
       String workerId,
       String address,
       Optional<String> computer,
-      KafkaClients clients,
-      KafkaJournal journal,
+      RecordLog log,
+      LogJournal journal,
       TrainingBackend backend,
       Clock clock,
       ProcessExit processExit,
       MeterRegistry meters) {
     SystemScheduler timer = new SystemScheduler("worker");
-    KafkaRecordSender sender =
-        new KafkaRecordSender(
-            clients.producer("heartbeat", HEARTBEAT_DELIVERY_TIMEOUT), "heartbeat-send");
+    RecordSender sender = new RecordSender(log, "heartbeat", HEARTBEAT_DELIVERY_TIMEOUT);
     HeartbeatSender heartbeats =
-        heartbeat -> sender.send(Topics.HEARTBEATS, 0, heartbeat.owner().workerId(), heartbeat);
+        heartbeat -> sender.send(Partition.HEARTBEATS, heartbeat.owner().workerId(), heartbeat);
     WorkerDependencies dependencies =
         new WorkerDependencies(
             journal,
@@ -71,14 +69,14 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
     WorkerCore core =
         WorkerCore.announce(dependencies, workerId, address, ProcessHandle.current().pid()).join();
     registerMeters(core, meters);
-    return new Worker(timer, sender, core, clients, backend, clock);
+    return new Worker(timer, sender, core, log, backend, clock);
   }
 
   private Worker(
       SystemScheduler timer,
-      KafkaRecordSender sender,
+      RecordSender sender,
       WorkerCore core,
-      KafkaClients clients,
+      RecordLog log,
       TrainingBackend backend,
       Clock clock) {
     this.timer = timer;
@@ -88,7 +86,7 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
     this.clock = clock;
     this.taskConsumer =
         new TaskConsumer(
-            clients, core.owner().workerId(), core::offer, core::partitionsChanged, core::fenced);
+            log, core.owner().workerId(), core::offer, core::partitionsChanged, core::fenced);
   }
 
   private static void registerMeters(WorkerCore core, MeterRegistry meters) {
@@ -98,7 +96,7 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
         .register(meters);
   }
 
-  /** Joins the consumer group; no run is accepted before {@link #open}. */
+  /** Starts to read tasks; no run is accepted before {@link #open}. */
   public void start() {
     taskConsumer.start();
     core.start();

@@ -27,7 +27,7 @@ import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.node.store.CorruptBlobException;
+import io.trainyard.store.blob.CorruptBlobException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.node.store.BlobKind;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.StoreMetrics;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.redis.RedisCache;
+import io.trainyard.store.redis.RedisSettings;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -44,7 +48,7 @@ class BlobCacheIT {
     services.inRedis(connection -> connection.sync().flushall());
     session = services.cassandra(meters);
     redis = services.redis(meters);
-    store = new BlobStore(session, Clock.systemUTC(), meters);
+    store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
     cache = new BlobCache(redis, store, meters);
   }
 
@@ -164,7 +168,7 @@ class BlobCacheIT {
         assertThat(cache.read(id).hit()).isFalse();
       }
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
-      assertThat(meters.get(MetricNames.CACHE_BREAKER).gauge().value()).isEqualTo(2);
+      assertThat(meters.get(StoreMetrics.CACHE_BREAKER).gauge().value()).isEqualTo(2);
     } finally {
       services.startRedis();
     }
@@ -176,7 +180,7 @@ class BlobCacheIT {
               cache.read(ids.get(0)).inRedis().join();
               assertThat(cache.read(ids.get(0)).hit()).isTrue();
             });
-    assertThat(meters.get(MetricNames.CACHE_BREAKER).gauge().value()).isZero();
+    assertThat(meters.get(StoreMetrics.CACHE_BREAKER).gauge().value()).isZero();
   }
 
   @Test
@@ -192,8 +196,8 @@ class BlobCacheIT {
       assertThat(cache.findCached(ids)).contains(Set.of(cached));
     }
 
-    assertThat(meters.get(MetricNames.CACHE_BREAKER).gauge().value()).isZero();
-    assertThat(count(MetricNames.CACHE_FAILURES)).isZero();
+    assertThat(meters.get(StoreMetrics.CACHE_BREAKER).gauge().value()).isZero();
+    assertThat(count(StoreMetrics.CACHE_FAILURES)).isZero();
   }
 
   @Test

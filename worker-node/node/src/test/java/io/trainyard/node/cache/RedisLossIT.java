@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.node.store.BlobKind;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.StoreMetrics;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.redis.RedisCache;
+import io.trainyard.store.redis.RedisSettings;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +54,7 @@ class RedisLossIT {
     services.inRedis(connection -> connection.sync().flushall());
     session = services.cassandra(new SimpleMeterRegistry());
     connectWithTimeout(RedisSettings.DEFAULT_TIMEOUT);
-    BlobStore store = new BlobStore(session, Clock.systemUTC(), meters);
+    BlobStore store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
     for (int i = 0; i < CHUNKS; i++) {
       ids.add(store.put(BlobKind.CHUNK, chunk(i), Map.of()).id());
     }
@@ -62,7 +66,7 @@ class RedisLossIT {
   private void connectWithTimeout(Duration timeout) {
     meters = new SimpleMeterRegistry();
     redis = services.redis(meters, timeout);
-    cache = new BlobCache(redis, new BlobStore(session, Clock.systemUTC(), meters), meters);
+    cache = new BlobCache(redis, CassandraTables.blobs(session, Clock.systemUTC(), meters), meters);
   }
 
   @AfterEach
@@ -120,7 +124,7 @@ class RedisLossIT {
   }
 
   private double breaker() {
-    return meters.get(MetricNames.CACHE_BREAKER).gauge().value();
+    return meters.get(StoreMetrics.CACHE_BREAKER).gauge().value();
   }
 
   private double hits() {
@@ -179,6 +183,6 @@ class RedisLossIT {
       assertThatRedisIsUsedAgain();
     }
     assertThat(meters.counter(MetricNames.CACHE_MISSES).count()).isGreaterThan(misses);
-    assertThat(meters.counter(MetricNames.CACHE_FAILURES).count()).isZero();
+    assertThat(meters.counter(StoreMetrics.CACHE_FAILURES).count()).isZero();
   }
 }

@@ -12,7 +12,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.MnistSourceChoice;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,9 +12,9 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
-import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.testing.IdxFixture;
+import io.trainyard.store.blob.BlobRecord;
+import io.trainyard.store.cassandra.CassandraDatasets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
 
   @Test
   void rejectsADatasetWhenTheDiskIsNearlyFull() throws IOException {
-    DatasetsService full = service(new DatasetTable(session), Long.MAX_VALUE);
+    DatasetsService full = service(new CassandraDatasets(session), Long.MAX_VALUE);
     DatasetUpload upload = upload("no room", 100, 10);
 
     assertCode(ErrorCode.INSUFFICIENT_STORAGE, () -> full.add(upload));
@@ -121,7 +121,7 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
             folder.resolve("staging"),
             least,
             of -> looks.incrementAndGet() < 3 ? 2 * least : least / 2);
-    DatasetsService service = service(new DatasetTable(session), filling);
+    DatasetsService service = service(new CassandraDatasets(session), filling);
     DatasetUpload upload = upload("fills", 4 * PER_CHUNK, 15);
 
     assertThatThrownBy(() -> service.add(upload))
@@ -151,7 +151,7 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
               service[0].storing().forEach(storing -> progress.add(storing.words()));
               return Long.MAX_VALUE;
             });
-    service[0] = service(new DatasetTable(session), watched);
+    service[0] = service(new CassandraDatasets(session), watched);
     int items = 3 * PER_CHUNK;
 
     service[0].add(upload("watched", items, 16));

@@ -9,7 +9,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -9,14 +9,15 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.service.MnistSourceChoice;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.testing.CassandraTables;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraDatasets;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.redis.RedisCache;
+import io.trainyard.store.table.DatasetTable;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -43,8 +44,8 @@ class MnistIngestIT {
         RedisCache redis = services.redis(meters)) {
       CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
       services.inRedis(commands -> commands.sync().flushall());
-      BlobStore blobs = new BlobStore(session, Clock.systemUTC(), meters);
-      DatasetTable table = new DatasetTable(session);
+      BlobStore blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
+      DatasetTable table = new CassandraDatasets(session);
       BlobCache cache = new BlobCache(redis, blobs, meters);
       DatasetsService datasets =
           new DatasetsService(

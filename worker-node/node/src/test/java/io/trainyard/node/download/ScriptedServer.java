@@ -1,6 +1,6 @@
 package io.trainyard.node.download;
 
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -9,19 +9,19 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.node.cache.RedisSettings;
 import io.trainyard.node.dataset.SplitChunks;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobHelper;
 import io.trainyard.node.helper.JobOwner;
-import io.trainyard.node.helper.RedisExchange;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.store.EmbeddingTable;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.blob.EmbeddingTable;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.redis.RedisExchange;
+import io.trainyard.store.redis.RedisSettings;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -73,7 +73,7 @@ class EncodingIT {
   void connect(RealServices services) {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     session = services.cassandra(meters);
-    table = new BlobStore(session, Clock.systemUTC(), meters).embeddings();
+    table = CassandraTables.blobs(session, Clock.systemUTC(), meters).embeddings();
     exchange = new RedisExchange(services.redisSettings(LIMIT));
   }
 

@@ -18,7 +18,7 @@ import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.SplitChunks;
 import io.trainyard.node.dataset.VersionChain;
-import io.trainyard.node.store.EmbeddingTable;
+import io.trainyard.store.blob.EmbeddingTable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

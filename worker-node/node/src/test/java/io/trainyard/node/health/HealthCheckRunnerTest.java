@@ -3,6 +3,7 @@ package io.trainyard.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.store.HealthCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -17,10 +18,10 @@ class HealthCheckRunnerTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private final ExecutorService threads = Executors.newSingleThreadExecutor();
-  private volatile HealthChecks.Ping ping = () -> {};
+  private volatile HealthCheck.Ping ping = () -> {};
   private final HealthCheckRunner healthCheckRunner =
       new HealthCheckRunner(
-          HealthChecks.ping("kafka", true, "Nothing works.", () -> ping.send()), nanos::get);
+          HealthCheck.ofPing("kafka", true, "Nothing works.", () -> ping.send()), nanos::get);
 
   @AfterEach
   void end() {
@@ -33,7 +34,7 @@ class HealthCheckRunnerTest {
   }
 
   /** Runs a check that answers only after the limit. */
-  private Health.Dependency checkWithLateAnswer(HealthChecks.Ping latePing) throws Exception {
+  private Health.Dependency checkWithLateAnswer(HealthCheck.Ping latePing) throws Exception {
     CountDownLatch released = new CountDownLatch(1);
     ping =
         () -> {

@@ -3,8 +3,11 @@ package io.trainyard.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.node.store.CassandraRingState;
-import io.trainyard.node.store.ReplicationReport.Summary;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.store.HealthCheck;
+import io.trainyard.store.cassandra.CassandraCheck;
+import io.trainyard.store.cassandra.CassandraRingState;
+import io.trainyard.store.cassandra.ReplicationReport.Summary;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +22,8 @@ class NodeHealthTest {
 
   @Test
   void isUpWhenAllAnswer() {
-    Health health = checkOnce(cassandra(2, 0), HealthChecks.redis(() -> {}));
+    Health health =
+        checkOnce(cassandra(2, 0), HealthCheck.ofPing("redis", ReasonCode.REDIS_DOWN, () -> {}));
 
     assertThat(health.status()).isEqualTo(Health.State.UP);
     assertThat(health.dependencies())
@@ -30,7 +34,10 @@ class NodeHealthTest {
 
   @Test
   void isDegradedWithoutRedisAndExplainsTheImpact() {
-    Health health = checkOnce(cassandra(2, 0), HealthChecks.redis(NodeHealthTest::fail));
+    Health health =
+        checkOnce(
+            cassandra(2, 0),
+            HealthCheck.ofPing("redis", ReasonCode.REDIS_DOWN, NodeHealthTest::fail));
 
     assertThat(health.status()).isEqualTo(Health.State.DEGRADED);
     assertThat(health.dependencies().get(1).status()).isEqualTo(Health.State.DOWN);
@@ -44,11 +51,11 @@ class NodeHealthTest {
 
   @Test
   void isDegradedWithoutWorkers() {
-    assertThat(checkOnce(HealthChecks.workers(() -> 0, () -> 64)).status())
+    assertThat(checkOnce(HealthChecks.workers(() -> 0, () -> 64, () -> false)).status())
         .isEqualTo(Health.State.DEGRADED);
-    assertThat(checkOnce(HealthChecks.workers(() -> 65, () -> 64)).status())
+    assertThat(checkOnce(HealthChecks.workers(() -> 65, () -> 64, () -> false)).status())
         .isEqualTo(Health.State.DEGRADED);
-    assertThat(checkOnce(HealthChecks.workers(() -> 2, () -> 64)).status())
+    assertThat(checkOnce(HealthChecks.workers(() -> 2, () -> 64, () -> false)).status())
         .isEqualTo(Health.State.UP);
   }
 
@@ -66,7 +73,9 @@ class NodeHealthTest {
     CountDownLatch hanging = new CountDownLatch(1);
     AtomicInteger starts = new AtomicInteger();
     HealthCheck frozen =
-        HealthChecks.redis(
+        HealthCheck.ofPing(
+            "redis",
+            ReasonCode.REDIS_DOWN,
             () -> {
               starts.incrementAndGet();
               hanging.await();
@@ -91,7 +100,7 @@ class NodeHealthTest {
     CountDownLatch frozen = new CountDownLatch(1);
     AtomicInteger calls = new AtomicInteger();
     HealthCheck kafka =
-        HealthChecks.ping(
+        HealthCheck.ofPing(
             "kafka",
             true,
             "Nothing works.",
@@ -113,7 +122,8 @@ class NodeHealthTest {
   @Test
   void runsTheChecksAtMostOnceASecond() {
     AtomicInteger calls = new AtomicInteger();
-    try (NodeHealth health = health(HealthChecks.redis(calls::incrementAndGet))) {
+    try (NodeHealth health =
+        health(HealthCheck.ofPing("redis", ReasonCode.REDIS_DOWN, calls::incrementAndGet))) {
       health.check();
       nanos.addAndGet(Duration.ofMillis(900).toNanos());
       health.check();
@@ -186,7 +196,7 @@ class NodeHealthTest {
 
   private NodeHealth health(HealthCheck... checks) {
     return new NodeHealth(
-        new NodeHealth.Identity("master", "master", "1", null),
+        new NodeHealth.Identity("master", "master", "1", null, null),
         () -> 1,
         List.of(checks),
         nanos::get);

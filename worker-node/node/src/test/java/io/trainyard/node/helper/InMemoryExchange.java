@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,5 +45,10 @@ final class InMemoryExchange implements WorkerExchange {
       values.remove(key);
       lists.remove(key);
     }
+  }
+
+  @Override
+  public boolean claim(String key, String holder, Duration time) {
+    throw new AssertionError("rounds of training claim no jobs");
   }
 }

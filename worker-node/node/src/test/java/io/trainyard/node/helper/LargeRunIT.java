@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -53,5 +54,10 @@ final class OffersOfHelp implements WorkerExchange {
   @Override
   public void delete(String... keys) {
     exchange.delete(keys);
+  }
+
+  @Override
+  public boolean claim(String key, String holder, Duration time) {
+    throw new AssertionError("rounds of training claim no jobs");
   }
 }

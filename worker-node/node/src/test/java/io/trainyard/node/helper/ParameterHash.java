@@ -1,7 +1,7 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.model.Network;
-import io.trainyard.node.store.Checksums;
+import io.trainyard.store.blob.Checksums;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.table.MetricPosition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.MetricStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

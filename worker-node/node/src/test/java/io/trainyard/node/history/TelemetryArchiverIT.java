@@ -9,9 +9,9 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KafkaTestBroker;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.store.kafka.KafkaTestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ class TelemetryArchiverIT {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     SimpleMeterRegistry afterRestart = new SimpleMeterRegistry();
     try (KafkaTestBroker kafka = KafkaTestBroker.start(home);
-        TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters)) {
+        TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
       try (TelemetryArchiver first = projector(kafka, inMemoryHistory, meters)) {
         first.start();
         sendTelemetry(telemetry, 1, 1_000);
@@ -94,7 +94,7 @@ class TelemetryArchiverIT {
       KafkaTestBroker kafka, HistorySink sink, SimpleMeterRegistry meters) {
     // Attempt 0 stands for an attempt whose lines do not count.
     return new TelemetryArchiver(
-        kafka.clients(), sink, (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
+        kafka.log(), sink, (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
   }
 
   private static void sendTelemetry(TelemetrySender telemetry, long from, long to)

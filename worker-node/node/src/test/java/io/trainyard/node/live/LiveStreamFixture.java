@@ -17,9 +17,9 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.messaging.KafkaJournal;
-import io.trainyard.node.messaging.KafkaTestBroker;
+import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.store.kafka.KafkaTestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,16 +32,16 @@ final class LiveStreamFixture implements AutoCloseable {
 
   final KafkaTestBroker kafka;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  final KafkaJournal journal;
+  final LogJournal journal;
   final TelemetrySender telemetry;
   final LiveStream live;
 
   private LiveStreamFixture(KafkaTestBroker kafka) {
     this.kafka = kafka;
-    this.journal = new KafkaJournal(kafka.clients());
-    this.telemetry = new TelemetrySender(kafka.clients(), meters);
+    this.journal = new LogJournal(kafka.log());
+    this.telemetry = new TelemetrySender(kafka.log(), meters);
     this.live =
-        new LiveStream(kafka.clients(), "cluster", new JournalRunStates(journal), meters, LIMITS);
+        new LiveStream(kafka.log(), "cluster", new JournalRunStates(journal), meters, LIMITS);
   }
 
   static LiveStreamFixture start(Path home) throws Exception {

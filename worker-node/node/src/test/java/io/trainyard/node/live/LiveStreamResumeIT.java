@@ -8,10 +8,10 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.messaging.KeyPartitioner;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams.Subscription;
 import io.trainyard.node.service.ServerSentEvent;
+import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
     fixture.running("old");
     sendTelemetry("old", 1, 40);
     fixture.telemetry.flush(SOON);
-    int partition = KeyPartitioner.partitionOf(Topics.LOGS, "old");
+    int partition = Partition.ofKey(Topics.LOGS, "old").number();
     TopicPartition logs = new TopicPartition(Topics.LOGS.topicName(), partition);
     long keep = fixture.telemetry.logsPosition("old").offset() - 10;
     try (Admin admin = fixture.kafka.clients().admin("delete")) {

@@ -325,7 +325,8 @@ class MasterCoreTest {
             },
             ref -> new DatasetReadiness.Answer.Ready("dataset of " + ref),
             (run, encoder) -> weights,
-            () -> 0));
+            () -> 0,
+            () -> false));
   }
 
   private void receive(TestHeartbeat testHeartbeat) {

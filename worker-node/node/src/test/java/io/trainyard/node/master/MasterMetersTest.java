@@ -32,7 +32,8 @@ class MasterMetersTest {
               (id, number, offset) -> CompletableFuture.completedFuture(null),
               ref -> new DatasetReadiness.Answer.Ready(ref),
               (run, encoder) -> new WeightsReadiness.Answer.Ready(),
-              () -> 0));
+              () -> 0,
+              () -> false));
   private final MasterMeters meters = new MasterMeters(registry, journal, () -> 7, core);
 
   @Test

@@ -3,7 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.token.TokenView;
-import io.trainyard.node.store.TokenStore;
+import io.trainyard.store.table.TokenStore;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -49,7 +49,8 @@ class RunServiceTest {
             ref -> new DatasetReadiness.Answer.Ready(ref),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             workers,
-            new RetryBackoff(timer, () -> 0)),
+            new RetryBackoff(timer, () -> 0),
+            () -> false),
         fakeHistory,
         new ModelService(
             journal,

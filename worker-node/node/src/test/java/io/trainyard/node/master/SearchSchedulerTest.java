@@ -303,6 +303,7 @@ class SearchSchedulerTest {
             (masterId, number, offset) -> CompletableFuture.completedFuture(null),
             ref -> new DatasetReadiness.Answer.Ready("dataset"),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
-            () -> 0));
+            () -> 0,
+            () -> false));
   }
 }

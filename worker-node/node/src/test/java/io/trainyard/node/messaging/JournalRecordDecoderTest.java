@@ -10,16 +10,17 @@ import io.trainyard.contract.codec.RecordCodec.Decoded;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.NewRecord;
+import io.trainyard.store.log.Partition;
 import java.io.IOException;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
 class JournalRecordDecoderTest {
   private static Decoded<JournalEvent> decode(String json) {
-    ConsumerRecord<String, byte[]> record =
-        new ConsumerRecord<>("journal", 0, 7, "a", json.getBytes(UTF_8));
-    record.headers().add(RecordCodec.HEADER, RecordCodec.headerValue());
-    return JournalRecordDecoder.decode(record);
+    NewRecord record =
+        new NewRecord(Partition.JOURNAL, "a", RecordCodec.headerValue(), json.getBytes(UTF_8));
+    return JournalRecordDecoder.decode(new LogRecord(7, 0, record));
   }
 
   /** Applying it would fail on every node at each start, or leave a run that cannot be shown. */

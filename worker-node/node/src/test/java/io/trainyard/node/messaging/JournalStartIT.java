@@ -12,7 +12,6 @@ import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.live.JournalRunStates;
 import io.trainyard.node.live.LiveStream;
 import io.trainyard.node.live.LiveStreamLimits;
@@ -20,6 +19,8 @@ import io.trainyard.node.run.FinishedRun;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.store.kafka.KafkaTestBroker;
+import io.trainyard.store.log.Partition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,10 +59,10 @@ class JournalStartIT {
   /** The first start also loads and compiles the code; the others show the reading itself. */
   @RepeatedTest(3)
   void replaysAllRunsInOrder() throws Exception {
-    try (KafkaJournal journal = new KafkaJournal(kafka.clients());
+    try (LogJournal journal = new LogJournal(kafka.log());
         LiveStream live =
             new LiveStream(
-                kafka.clients(),
+                kafka.log(),
                 "cluster",
                 new JournalRunStates(journal),
                 new SimpleMeterRegistry(),
@@ -80,8 +81,7 @@ class JournalStartIT {
   }
 
   private static void writeOldRuns() {
-    KafkaRecordSender sender =
-        new KafkaRecordSender(kafka.clients().producer("old-runs", LIMIT), "old-runs-send");
+    RecordSender sender = new RecordSender(kafka.log(), "old-runs", LIMIT);
     List<CompletableFuture<?>> sent = new ArrayList<>();
     sent.add(send(sender, new WorkerStarted("worker-1", "http://127.0.0.1:8000", 1)));
     for (int i = 0; i < RUNS; i++) {
@@ -93,9 +93,9 @@ class JournalStartIT {
     sender.close();
   }
 
-  private static CompletableFuture<?> send(KafkaRecordSender sender, JournalEvent event) {
+  private static CompletableFuture<?> send(RecordSender sender, JournalEvent event) {
     String key = event instanceof RunEvent ofRun ? ofRun.runId() : null;
-    return sender.send(Topics.JOURNAL, 0, key, event);
+    return sender.send(Partition.JOURNAL, key, event);
   }
 
   private static FinishedRun run(String id) {

@@ -15,6 +15,9 @@ import io.trainyard.localcluster.ServicesForTests;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.node.run.RunViews;
+import io.trainyard.store.kafka.KafkaClients;
+import io.trainyard.store.kafka.KafkaLog;
+import io.trainyard.store.log.RecordLog;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -44,9 +47,12 @@ final class ManyRunsBenchmark {
     // Without nodes, no master assigns the runs and no worker claims them.
     try (ServicesForTests services =
         ServicesForTests.start(filled, Topology.standard().withoutNodes())) {
-      fill(
+      KafkaClients clients =
           new KafkaClients(
-              services.endpoints().kafkaBootstrap(), "month", services.login().kafkaClient()));
+              services.endpoints().kafkaBootstrap(), "month", services.login().kafkaClient());
+      try (KafkaLog log = KafkaLog.open(clients, Optional.empty(), CONTACT)) {
+        fill(log);
+      }
     }
   }
 
@@ -65,13 +71,13 @@ final class ManyRunsBenchmark {
   }
 
   /** Adds the runs of a month after the first run, whose model they share. */
-  static void fill(KafkaClients clients) {
+  static void fill(RecordLog log) {
     RunView trained;
-    try (KafkaJournal journal = new KafkaJournal(clients)) {
+    try (LogJournal journal = new LogJournal(log)) {
       trained =
           RunViews.of(journal.start().join().newestFirst().findFirst().orElseThrow(), null, null);
     }
-    try (DatedRecordWriter writer = new DatedRecordWriter(clients)) {
+    try (DatedRecordWriter writer = new DatedRecordWriter(log)) {
       new MonthOfRuns(writer, trained, Instant.now()).write();
     }
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.messaging;
 
+import io.trainyard.store.kafka.KafkaTestBroker;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,12 +16,12 @@ abstract class MessagingFixture {
   static final Duration SOON = Duration.ofSeconds(20);
   @TempDir static Path home;
   static KafkaTestBroker kafka;
-  static KafkaStatusService probe;
+  static LogDiagnostics probe;
 
   @BeforeAll
   static void start() throws Exception {
     kafka = KafkaTestBroker.start(home);
-    probe = new KafkaStatusService(kafka.clients(), "node-1", Clock.systemUTC());
+    probe = new LogDiagnostics(kafka.log(), "node-1", Clock.systemUTC());
   }
 
   @AfterAll

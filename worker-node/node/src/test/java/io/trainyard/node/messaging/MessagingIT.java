@@ -31,19 +31,20 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.store.kafka.KafkaTestBroker;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.LogWriter;
+import io.trainyard.store.log.NewRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -88,22 +89,17 @@ class MessagingIT extends MessagingFixture {
   @Test
   @Order(2)
   void writesAllMetricsOfARunToOnePartition() throws Exception {
-    try (TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters)) {
+    try (TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
       StreamPosition begin = telemetry.metricsPosition("run-7");
       for (int i = 1; i <= 100; i++) {
         telemetry.sendMetric(point("run-7", i));
       }
       assertThat(telemetry.flush(SOON)).isTrue();
 
-      List<ConsumerRecord<String, byte[]>> read = read(Topics.METRICS, begin, 100);
+      List<LogRecord> read = read(Topics.METRICS, begin, 100);
       assertThat(telemetry.metricsPosition("run-7").offset()).isEqualTo(begin.offset() + 100);
-      assertThat(read).extracting(ConsumerRecord::key).containsOnly("run-7");
-      ConsumerRecord<String, byte[]> last = read.get(99);
-      assertThat(
-              RecordCodec.decode(
-                  last.headers().lastHeader(RecordCodec.HEADER).value(),
-                  last.value(),
-                  Metric.class))
+      assertThat(read).extracting(record -> record.content().key()).containsOnly("run-7");
+      assertThat(read.get(99).decode(Metric.class))
           .isInstanceOfSatisfying(
               RecordCodec.Decoded.Ours.class,
               ours -> assertThat(((Metric) ours.value()).sequence()).isEqualTo(100));
@@ -120,7 +116,7 @@ class MessagingIT extends MessagingFixture {
     RunResult result =
         new RunResult(
             "m", 1, 1, 1, 10, 0.1, 0.9, 0.9, 0.2, confusion, 1000, new PhaseTimes(0, 1, 0, 0, 0));
-    try (KafkaJournal journal = new KafkaJournal(kafka.clients())) {
+    try (LogJournal journal = new LogJournal(kafka.log())) {
       journal.start().join();
       Owner owner =
           new Owner(
@@ -131,7 +127,7 @@ class MessagingIT extends MessagingFixture {
       append(journal, new Started("wide", 1, owner, 0, RunScenario.START, RunScenario.START));
       append(journal, new Succeeded("wide", 1, owner, result));
     }
-    try (KafkaJournal another = new KafkaJournal(kafka.clients())) {
+    try (LogJournal another = new LogJournal(kafka.log())) {
       another.start().join();
       assertThat(another.registry().find("wide").orElseThrow().phase())
           .isEqualTo(new RunPhase.Succeeded(result));
@@ -142,14 +138,14 @@ class MessagingIT extends MessagingFixture {
   @Order(2)
   void aWorkerReadsOnlyWhatFollowsTheOldestOpenRun() {
     long open;
-    try (KafkaJournal master = new KafkaJournal(kafka.clients())) {
+    try (LogJournal master = new LogJournal(kafka.log())) {
       master.start().join();
       append(master, Submitted.of("over", RunScenario.spec(), "hash"));
       append(master, new CancelRequested("over"));
       open = append(master, Submitted.of("open", RunScenario.spec(), "hash"));
       master.saveWorkerStart().join();
     }
-    try (KafkaJournal worker = new KafkaJournal(kafka.clients())) {
+    try (LogJournal worker = new LogJournal(kafka.log())) {
       RunRegistry registry = worker.startForWorker().join();
 
       assertThat(worker.firstOffset()).isEqualTo(open);
@@ -161,23 +157,21 @@ class MessagingIT extends MessagingFixture {
   @Test
   @Order(3)
   void aRecordOfANewerVersionRequiresAnUpgrade() throws Exception {
-    try (KafkaJournal journal = new KafkaJournal(kafka.clients());
-        KafkaProducer<String, byte[]> producer = kafka.clients().producer("newer", SOON)) {
+    try (LogJournal journal = new LogJournal(kafka.log())) {
       journal.start().join();
       assertThat(journal.needsUpgrade()).isFalse();
-      ProducerRecord<String, byte[]> record =
-          new ProducerRecord<>(
-              Topics.JOURNAL.topicName(), 0, null, "{}".getBytes(StandardCharsets.UTF_8));
-      record.headers().add(RecordCodec.HEADER, "4".getBytes(StandardCharsets.US_ASCII));
-
-      long offset = producer.send(record).get().offset();
+      LogWriter writer = kafka.log().writer("newer", SOON, Duration.ZERO);
+      byte[] protocol = "4".getBytes(StandardCharsets.US_ASCII);
+      byte[] value = "{}".getBytes(StandardCharsets.UTF_8);
+      long offset = writer.send(new NewRecord(Partition.JOURNAL, null, protocol, value)).get();
+      writer.close(SOON);
 
       assertThat(journal.whenApplied(offset).get(20, TimeUnit.SECONDS).offset()).isEqualTo(offset);
       assertThat(journal.needsUpgrade()).isTrue();
     }
   }
 
-  private static long append(KafkaJournal journal, JournalEvent event) {
+  private static long append(LogJournal journal, JournalEvent event) {
     Journal.AppliedEvent appliedEvent = journal.append(event).join();
     assertThat(appliedEvent.decision().counted()).as(event.getClass().getSimpleName()).isTrue();
     return appliedEvent.offset();
@@ -211,7 +205,7 @@ class MessagingIT extends MessagingFixture {
   @Test
   @Order(OUTAGE)
   void staysResponsiveWithoutAnyBroker() throws Exception {
-    try (TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters)) {
+    try (TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
       telemetry.sendMetric(point("run-9", 1));
       telemetry.flush(SOON);
       kafka.box().stopService(KafkaTestBroker.BROKER);
@@ -261,12 +255,10 @@ class MessagingIT extends MessagingFixture {
         runId, 1, i, "worker-1", 1, 1, i, 1_000, 0.5, 100, Instant.parse("2026-01-01T00:00:00Z"));
   }
 
-  private static List<ConsumerRecord<String, byte[]>> read(
-      Topics topic, StreamPosition from, int count) {
-    List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
-    TopicPartition partition = new TopicPartition(topic.topicName(), from.partition());
-    try (KafkaConsumer<String, byte[]> consumer =
-        kafka.clients().consumer("read", Map.of("auto.offset.reset", "none"))) {
+  private static List<LogRecord> read(Topics topic, StreamPosition from, int count) {
+    List<LogRecord> records = new ArrayList<>();
+    Partition partition = new Partition(topic, from.partition());
+    try (LogReader consumer = kafka.log().reader("read", Reading.CATCH_UP)) {
       consumer.assign(List.of(partition));
       consumer.seek(partition, from.offset());
       await()

@@ -69,7 +69,8 @@ final class ScaleCluster {
                 this::queueProbe,
                 ref -> new DatasetReadiness.Answer.Ready("dataset"),
                 (run, encoder) -> new WeightsReadiness.Answer.Ready(),
-                () -> 0));
+                () -> 0,
+                () -> false));
   }
 
   void submit(int runs) {

@@ -74,7 +74,8 @@ final class MasterHost implements SimulatedHost {
                     started, new Heartbeat.Probe(master, number, offset, cluster.time().instant())),
             ref -> new DatasetReadiness.Answer.Ready("dataset"),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
-            random::nextDouble);
+            random::nextDouble,
+            () -> false);
     activeSince = cluster.time().now();
     ReceivedHeartbeats received = new ReceivedHeartbeats(id, activeSince);
     nodeJournal.onPropose(event -> cluster.notifyDecision(received, event));

@@ -1,7 +1,7 @@
 package io.trainyard.node.simulation;
 
-import io.lettuce.core.RedisException;
-import io.trainyard.node.helper.WorkerExchange;
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -172,6 +172,11 @@ final class VirtualExchange {
     }
 
     @Override
+    public boolean claim(String key, String holder, Duration time) {
+      throw new AssertionError("rounds of training claim no jobs");
+    }
+
+    @Override
     public void delete(String... keys) {
       requireExchange();
       for (String key : keys) {
@@ -184,7 +189,7 @@ final class VirtualExchange {
       thread.requireProcess();
       if (away) {
         thread.sleep(COMMAND_TIMEOUT);
-        throw new RedisException("Redis does not answer");
+        throw new ExchangeException("Redis does not answer", null);
       }
     }
   }

@@ -13,7 +13,7 @@ import io.trainyard.contract.encoder.EncoderView.State;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.download.ScriptedServer;
 import io.trainyard.node.master.WeightsReadiness.Answer;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.dataset.DatasetMemoryLimits;
@@ -12,14 +11,16 @@ import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
-import io.trainyard.node.helper.RedisExchange;
-import io.trainyard.node.messaging.KafkaTestBroker;
 import io.trainyard.node.messaging.TelemetrySender;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.testing.CassandraTables;
-import io.trainyard.node.testing.RealServices;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraDatasets;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.kafka.KafkaTestBroker;
+import io.trainyard.store.redis.RedisCache;
+import io.trainyard.store.redis.RedisExchange;
+import io.trainyard.store.table.DatasetTable;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -43,13 +44,13 @@ final class RealWorker {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     ExecutorService background = Executors.newSingleThreadExecutor();
     try (KafkaTestBroker kafka = KafkaTestBroker.start(Files.createTempDirectory(folder, "kafka"));
-        TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters);
+        TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters);
         CassandraSession session = services.cassandra(meters);
         RedisCache redis = services.redis(meters);
         RedisExchange exchange = new RedisExchange(services.redisSettings(Duration.ofSeconds(1)))) {
       CassandraTables.truncate(session, "datasets", "blobs", "blob_parts", "embeddings");
-      BlobStore blobs = new BlobStore(session, Clock.systemUTC(), meters);
-      DatasetTable table = new DatasetTable(session);
+      BlobStore blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
+      DatasetTable table = new CassandraDatasets(session);
       BlobCache cache = new BlobCache(redis, blobs, meters);
       try (DatasetLoader data =
           new DatasetLoader(

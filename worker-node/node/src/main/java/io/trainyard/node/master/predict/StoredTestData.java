@@ -6,7 +6,7 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.dataset.TestChunks;
 import io.trainyard.node.embedding.EncodingJob;
 import io.trainyard.node.embedding.StoredEmbeddings;
-import io.trainyard.node.store.EmbeddingTable;
+import io.trainyard.store.blob.EmbeddingTable;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -6,7 +6,7 @@ import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.SeriesModel;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -9,7 +9,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
-import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.store.NamedThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;

@@ -9,12 +9,13 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.data.kind.Item;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.node.store.BlobKind;
-import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobRecord;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.Collections;
@@ -32,7 +33,7 @@ class StoredModelLoaderIT {
   void predictsWithAStoredModelAndReportsAMissingOne(RealServices services) throws Exception {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     try (CassandraSession session = services.cassandra(meters)) {
-      BlobStore store = new BlobStore(session, Clock.systemUTC(), meters);
+      BlobStore store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
       byte[] file = SmallModel.file(7);
       BlobRecord blob = store.putVerified(BlobKind.MODEL, ByteBuffer.wrap(file), Map.of());
       RunScenario scenario = new RunScenario();

@@ -1,0 +1,66 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.store.cache.ExchangeException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Leaves out requests while Redis fails, and tries again after growing pauses. Not thread-safe. */
+final class ExchangeBackoff {
+  private static final Logger LOG = LoggerFactory.getLogger(ExchangeBackoff.class);
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
+  private static final int MAX_DOUBLINGS = 5;
+
+  private final String runId;
+  private final LongSupplier nanoTime;
+  private long retryAt;
+  private int failures;
+
+  ExchangeBackoff(String runId, LongSupplier nanoTime) {
+    this.runId = runId;
+    this.nanoTime = nanoTime;
+    this.retryAt = nanoTime.getAsLong();
+  }
+
+  /** Whether Redis has failed and is not tried yet. */
+  boolean isPaused() {
+    return nanoTime.getAsLong() < retryAt;
+  }
+
+  /** The answer to a request; empty if Redis fails. */
+  <T> Optional<T> ask(Supplier<T> request) {
+    if (isPaused()) {
+      return Optional.empty();
+    }
+    try {
+      T answer = request.get();
+      failures = 0;
+      return Optional.of(answer);
+    } catch (ExchangeException e) {
+      pause(e);
+      return Optional.empty();
+    }
+  }
+
+  /** For a request that may go out in the background, and so does not show that Redis works. */
+  void run(Runnable request) {
+    if (!isPaused()) {
+      try {
+        request.run();
+      } catch (ExchangeException e) {
+        pause(e);
+      }
+    }
+  }
+
+  private void pause(ExchangeException failure) {
+    LOG.atWarn()
+        .addKeyValue("runId", runId)
+        .log("no exchange with other workers, because Redis fails: {}", failure.getMessage());
+    retryAt = nanoTime.getAsLong() + (FIRST_PAUSE.toNanos() << Math.min(failures, MAX_DOUBLINGS));
+    failures++;
+  }
+}

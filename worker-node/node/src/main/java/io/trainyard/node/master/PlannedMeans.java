@@ -1,0 +1,36 @@
+package io.trainyard.node.master;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.choice.ClusterThreads;
+import java.util.Optional;
+
+/**
+ * The means of a computer whose worker starts only when there is work. They are those of a local
+ * cluster on the same computer, so that both choose the same models.
+ *
+ * @param limit the threads of this computer
+ */
+public record PlannedMeans(ClusterMeans current, int limit) implements ClusterMeans {
+  private static final int WORKERS_OF_A_LOCAL_CLUSTER = 2;
+
+  @Override
+  public int workers() {
+    return WORKERS_OF_A_LOCAL_CLUSTER;
+  }
+
+  @Override
+  public ClusterThreads threads() {
+    return current.workers() == 0 ? new ClusterThreads(limit, limit, limit) : current.threads();
+  }
+
+  @Override
+  public boolean isStored(Encoder encoder) {
+    return current.isStored(encoder);
+  }
+
+  @Override
+  public Optional<String> whyUnavailable(Encoder encoder) {
+    return current.whyUnavailable(encoder);
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.node.messaging;
+
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.log.LogWriter;
+import io.trainyard.store.log.NewRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.RecordLog;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends records without blocking the caller: a writer may block while the log is unavailable, so it
+ * runs on a separate thread. Thread-safe.
+ */
+public final class RecordSender implements AutoCloseable {
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+  private final LogWriter writer;
+  private final ExecutorService thread;
+
+  /**
+   * @param deliveryTimeout the time within which each record is written or fails
+   */
+  public RecordSender(RecordLog log, String purpose, Duration deliveryTimeout) {
+    this.writer = log.writer(purpose, deliveryTimeout, Duration.ZERO);
+    this.thread =
+        Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(purpose + "-send", task));
+  }
+
+  /** The result is the record's offset, or the failure. */
+  public CompletableFuture<Long> send(Partition partition, @Nullable String key, Object value) {
+    NewRecord record = RecordEncoder.encode(partition, key, value);
+    try {
+      return CompletableFuture.completedFuture(record).thenComposeAsync(writer::send, thread);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** The last records, such as a worker's farewell, reach the writer first. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      var unused = thread.awaitTermination(CLOSE_TIMEOUT.toMillis() / 4, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    writer.close(CLOSE_TIMEOUT);
+  }
+}

@@ -1,8 +1,0 @@
-package io.trainyard.node.store;
-
-/**
- * Names the embeddings of consecutive items of one chunk.
- *
- * @param embedding the id of the step that computes them
- */
-public record EmbeddingKey(String chunkId, String embedding, int firstItem, int items) {}

@@ -1,0 +1,24 @@
+package io.trainyard.store.blob;
+
+/** What a blob holds. The kind decides how the bytes are encoded. */
+public enum BlobKind {
+  CHUNK(BlobCompression.ZSTD),
+  /** The manifest of a dataset, or the held-out answers of a model. */
+  MANIFEST(BlobCompression.NONE),
+  /** The file of a trained model. Compression would not make it smaller. */
+  MODEL(BlobCompression.NONE),
+  /** The saved state of a run. */
+  CHECKPOINT(BlobCompression.NONE),
+  /** A file of a pretrained encoder. */
+  WEIGHTS(BlobCompression.NONE);
+
+  private final BlobCompression codec;
+
+  BlobKind(BlobCompression codec) {
+    this.codec = codec;
+  }
+
+  public BlobCompression codec() {
+    return codec;
+  }
+}

@@ -1,0 +1,40 @@
+package io.trainyard.store.blob;
+
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/**
+ * Decides how long a blob without a reference stays. Its time is short only if the journal shows
+ * that the blob is not about to get one. Thread-safe.
+ *
+ * @param isRunDeleted whether the journal has removed the run with this id
+ * @param ofDeletedRuns how long the models and checkpoints of deleted runs stay
+ */
+public record BlobRetention(
+    DroppedCheckpoints dropped, Predicate<String> isRunDeleted, Duration ofDeletedRuns) {
+  static final Delays USUAL = new Delays(Duration.ofHours(1), Duration.ofHours(24));
+
+  /** Lets a prediction that has just chosen the checkpoint read it. */
+  static final Delays DROPPED = new Delays(Duration.ZERO, Duration.ofMinutes(5));
+
+  /**
+   * @param untilMark time between storing a blob and referencing it
+   * @param untilDeletion time after the mark
+   */
+  record Delays(Duration untilMark, Duration untilDeletion) {}
+
+  Delays of(BlobRecord blob) {
+    if (isDropped(blob)) {
+      return DROPPED;
+    }
+    String run = blob.attributes().get(BlobRecord.RUN);
+    return run != null && isRunDeleted.test(run) ? new Delays(Duration.ZERO, ofDeletedRuns) : USUAL;
+  }
+
+  /** False for an imported copy, which has no attempt attribute and will get a reference. */
+  boolean isDropped(BlobRecord blob) {
+    return blob.kind() == BlobKind.CHECKPOINT
+        && blob.attributes().containsKey(BlobRecord.ATTEMPT)
+        && dropped.contains(blob.id());
+  }
+}

@@ -1,0 +1,12 @@
+package io.trainyard.store.cache;
+
+import org.jspecify.annotations.Nullable;
+
+/** The {@link WorkerExchange} does not answer. */
+public final class ExchangeException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public ExchangeException(@Nullable String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+}

@@ -1,0 +1,31 @@
+package io.trainyard.store.cache;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Exchanges large values between workers. Values are deleted after a while. The methods throw a
+ * {@link ExchangeException} if the exchange does not answer.
+ */
+public interface WorkerExchange {
+  /** False if a worker can get no help through this exchange, and give none. */
+  default boolean reachesOthers() {
+    return true;
+  }
+
+  /** Stores a value in the background; later calls of this worker find it. */
+  void put(String key, byte[] value);
+
+  Optional<byte[]> get(String key);
+
+  /** Appends a value to a list in the background. */
+  void push(String list, byte[] value);
+
+  /** Takes the first value of a list; waits for one, but not longer than the given time. */
+  Optional<byte[]> pop(String list, Duration patience);
+
+  void delete(String... keys);
+
+  /** Takes a key for a time, or renews it; false if somebody else holds it. */
+  boolean claim(String key, String holder, Duration time);
+}

@@ -1,0 +1,222 @@
+package io.trainyard.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlIdentifier;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.metadata.NodeState;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keyspace and its tables. The master creates missing ones; workers wait for them. The id of
+ * each table is derived from its name, so that two masters that create it at once create the same
+ * one.
+ */
+final class CassandraSchema {
+  static final String KEYSPACE = "trainyard";
+
+  private static final Logger log = LoggerFactory.getLogger(CassandraSchema.class);
+
+  /**
+   * Trainyard compresses blobs itself; Cassandra's compression is on only for its checksums, which
+   * every read verifies. Read repair is off: between two replicas with equal timestamps it keeps
+   * the larger value, which would spread a damaged one. Speculative retry stays on: without it, a
+   * read of one copy times out if its node has just died.
+   */
+  private static final String BLOB_OPTIONS =
+      " AND read_repair = 'NONE' AND crc_check_chance = 1.0 AND compression ="
+          + " {'class': 'LZ4Compressor', 'chunk_length_in_kb': 64, 'min_compress_ratio': 1.1}";
+
+  /** How long new nodes may take to agree on the schema. */
+  private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Pattern TABLE = Pattern.compile("CREATE TABLE (\\w+) ([^;]+);");
+
+  private final CqlSession session;
+  private final CassandraSettings settings;
+
+  CassandraSchema(CqlSession session, CassandraSettings settings) {
+    this.session = session;
+    this.settings = settings;
+  }
+
+  /** The columns and keys of each table, by its name. */
+  static Map<String, String> tables() {
+    try (InputStream in = CassandraSchema.class.getResourceAsStream("tables.cql")) {
+      Map<String, String> tables = new LinkedHashMap<>();
+      TABLE
+          .matcher(new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8))
+          .results()
+          .forEach(table -> tables.put(table.group(1), table.group(2)));
+      return tables;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates missing tables, and then waits until every node that keeps copies knows them. */
+  void create(TableCreationWaiter tableListener) {
+    checkFormat();
+    upgradeBlobCompaction();
+    if (missingTables().isEmpty()) {
+      return;
+    }
+    if (session.getMetadata().getKeyspace(KEYSPACE).isEmpty()) {
+      session.execute(
+          ddlStatement(
+              "CREATE KEYSPACE IF NOT EXISTS %s WITH replication = {'class': 'NetworkTopologyStrategy', '%s': %d}"
+                  .formatted(KEYSPACE, settings.datacenter(), settings.replicas())));
+    }
+    List<String> missing = missingTables();
+    createAll(missing);
+    log.atInfo().addKeyValue("tables", missing).log("The Cassandra schema was created");
+    if (!tableListener.await(this::nodesAgree, AGREEMENT_TIMEOUT)) {
+      log.atWarn()
+          .addKeyValue("nodes", session.getMetadata().getNodes().values())
+          .log("Not every Cassandra node knows the schema yet; a node may be down");
+    }
+  }
+
+  /** The table also works without the change, so a failure does not stop the master. */
+  private void upgradeBlobCompaction() {
+    if (session
+        .getMetadata()
+        .getKeyspace(KEYSPACE)
+        .flatMap(keyspace -> keyspace.getTable(BlobCompaction.TABLE))
+        .filter(BlobCompaction::isCassandraDefault)
+        .isEmpty()) {
+      return;
+    }
+    try {
+      session.execute(
+          ddlStatement(
+              "ALTER TABLE %s.%s WITH %s"
+                  .formatted(KEYSPACE, BlobCompaction.TABLE, BlobCompaction.OPTION)));
+      log.info("The compaction of blob_parts was changed, so that space is freed sooner");
+    } catch (DriverException e) {
+      log.warn("The compaction of blob_parts may be unchanged; the next start checks it again", e);
+    }
+  }
+
+  /**
+   * Sends all statements at once to one node, which executes them in turn: most of the time goes
+   * into waiting for agreement between the nodes, and this way there is one wait for all.
+   */
+  private void createAll(List<String> missing) {
+    Optional<Node> one =
+        session.getMetadata().getNodes().values().stream()
+            .filter(node -> node.getState() == NodeState.UP)
+            .findFirst();
+    List<CompletableFuture<?>> changes = new ArrayList<>();
+    tables()
+        .forEach(
+            (table, columns) -> {
+              if (missing.contains(table)) {
+                SimpleStatement change = ddlStatement(createTable(table, columns));
+                changes.add(
+                    session
+                        .executeAsync(one.map(change::setNode).orElse(change))
+                        .toCompletableFuture());
+              }
+            });
+    CassandraSession.await(CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new)));
+  }
+
+  private static SimpleStatement ddlStatement(String ddl) {
+    return SimpleStatement.newInstance(ddl).setTimeout(AGREEMENT_TIMEOUT);
+  }
+
+  /** Asks each node itself, as one node reports only those that it has met. */
+  private boolean nodesAgree() {
+    List<Node> up =
+        session.getMetadata().getNodes().values().stream()
+            .filter(node -> node.getState() == NodeState.UP)
+            .toList();
+    try {
+      return up.size() >= settings.replicas()
+          && up.stream().map(this::schemaVersion).distinct().count() == 1;
+    } catch (DriverException e) {
+      log.atDebug().setCause(e).log("A node does not report its schema version yet");
+      return false;
+    }
+  }
+
+  private Optional<UUID> schemaVersion(Node node) {
+    SimpleStatement question =
+        SimpleStatement.newInstance("SELECT schema_version FROM system.local").setNode(node);
+    return Optional.ofNullable(session.execute(question).one()).map(row -> row.getUuid(0));
+  }
+
+  static String createTable(String table, String columns) {
+    UUID id = UUID.nameUUIDFromBytes((KEYSPACE + "." + table).getBytes(StandardCharsets.UTF_8));
+    String options =
+        switch (table) {
+          case "run_logs" ->
+              " AND CLUSTERING ORDER BY (attempt DESC, sequence DESC, node_id ASC, at ASC)";
+          case "blobs", "embeddings" -> BLOB_OPTIONS;
+          case BlobCompaction.TABLE -> BLOB_OPTIONS + " AND " + BlobCompaction.OPTION;
+          default -> "";
+        };
+    return "CREATE TABLE IF NOT EXISTS %s.%s %s WITH ID = %s%s AND comment = '%s'"
+        .formatted(KEYSPACE, table, columns, id, options, TableFormat.COMMENT);
+  }
+
+  /** Throws UPGRADE_NEEDED if a newer version of Trainyard created or changed the tables. */
+  private void checkFormat() {
+    session
+        .getMetadata()
+        .getKeyspace(KEYSPACE)
+        .ifPresent(
+            keyspace ->
+                keyspace
+                    .getTables()
+                    .forEach(
+                        (name, table) ->
+                            TableFormat.check(
+                                name.asInternal(),
+                                table.getOptions().get(CqlIdentifier.fromInternal("comment")))));
+  }
+
+  List<String> missingTables() {
+    Map<String, String> tables = tables();
+    return session
+        .getMetadata()
+        .getKeyspace(KEYSPACE)
+        .map(
+            keyspace ->
+                tables.keySet().stream().filter(name -> keyspace.getTable(name).isEmpty()).toList())
+        .orElseGet(() -> List.copyOf(tables.keySet()));
+  }
+
+  /** Waits for all tables; throws NOT_READY after the timeout, UPGRADE_NEEDED for newer ones. */
+  void awaitSchema(TableCreationWaiter tableListener, Duration timeout) {
+    if (!missingTables().isEmpty()) {
+      log.info("Waiting for the master to create the Cassandra schema");
+    }
+    if (!tableListener.await(() -> missingTables().isEmpty(), timeout)) {
+      throw new TrainyardException(
+          ErrorCode.NOT_READY,
+          "The Cassandra schema is not complete after %d s: is a master running? Missing: %s."
+              .formatted(timeout.toSeconds(), missingTables()));
+    }
+    checkFormat();
+  }
+}

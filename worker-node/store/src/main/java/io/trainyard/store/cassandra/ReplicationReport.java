@@ -1,0 +1,52 @@
+package io.trainyard.store.cassandra;
+
+import io.trainyard.store.blob.BlobRecord;
+import io.trainyard.store.cassandra.RepairMarks.Kind;
+import io.trainyard.store.cassandra.RepairMarks.Mark;
+import java.util.List;
+
+/** Reports how many blobs are under-replicated or lost. Blocking. Safe for use by any thread. */
+public final class ReplicationReport {
+  /** Limit on the lost blobs that are described; each costs a read. */
+  private static final int MAX_DESCRIPTIONS = 3;
+
+  private final RepairMarks repairMarks;
+  private final BlobTable blobTable;
+
+  public ReplicationReport(CassandraSession session) {
+    this.repairMarks = new RepairMarks(session);
+    this.blobTable = new BlobTable(session);
+  }
+
+  /**
+   * Number of blobs and datasets that need repair.
+   *
+   * @param underReplicated blobs and datasets with too few replicas
+   * @param lost blobs whose replicas are all damaged
+   * @param descriptions descriptions of some lost blobs, for people
+   */
+  public record Summary(int underReplicated, int lost, List<String> descriptions) {
+    public static final Summary ALL_INTACT = new Summary(0, 0, List.of());
+
+    public Summary {
+      descriptions = List.copyOf(descriptions);
+    }
+  }
+
+  /** The current numbers. If nodes are down, reads them from one node to answer soon. */
+  public Summary summarize(CassandraRingState ring) {
+    List<Mark> known = repairMarks.listQuickly(ring);
+    List<Mark> lost = known.stream().filter(mark -> mark.kind() == Kind.LOST).toList();
+    return new Summary(
+        known.size() - lost.size(),
+        lost.size(),
+        lost.stream().limit(MAX_DESCRIPTIONS).map(mark -> describe(mark.id(), ring)).toList());
+  }
+
+  private String describe(String id, CassandraRingState ring) {
+    String bare = "blob %.12s".formatted(id);
+    return ring.isComplete()
+        ? blobTable.find(id).value().map(BlobRecord::describe).orElse(bare)
+        : bare;
+  }
+}

@@ -1,0 +1,162 @@
+package io.trainyard.store.embedded;
+
+import io.trainyard.store.blob.BlobBytes;
+import io.trainyard.store.blob.BlobContent;
+import io.trainyard.store.embedded.Database.Durability;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The bytes of each blob in a file, such as {@code 3f/3f2a…}. A file gets this name only when it is
+ * whole and on the disk. Renaming and deleting hold the database's lock, so the garbage collection
+ * of one process never deletes what another has just stored again.
+ */
+record BlobFiles(Path folder, Database database) implements BlobBytes {
+  private static final Logger LOG = LoggerFactory.getLogger(BlobFiles.class);
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+  private static final String UNFINISHED = "unfinished";
+  private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  Path fileOf(String id) {
+    if (!ID.matcher(id).matches()) {
+      throw new IllegalArgumentException("not the id of a blob: " + id);
+    }
+    return folder.resolve(id.substring(0, 2)).resolve(id);
+  }
+
+  /** Throws an IOException only if the content does. */
+  void write(String id, BlobContent content) throws IOException {
+    Path unfinished = attempt(() -> Files.createTempFile(directory(UNFINISHED), id, ""));
+    try {
+      // Not a channel, which an interrupt would close.
+      try (FileOutputStream file = attempt(() -> new FileOutputStream(unfinished.toFile()))) {
+        OutputStream out = new BufferedOutputStream(reportingFailures(file), BUFFER_BYTES);
+        content.writeTo(out);
+        out.flush();
+        var unused = attempt(() -> publish(file, unfinished, id));
+      }
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
+  private OutputStream reportingFailures(OutputStream file) {
+    return new FilterOutputStream(file) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) {
+        try {
+          out.write(bytes, offset, length);
+        } catch (IOException e) {
+          throw database.failure(e);
+        }
+      }
+    };
+  }
+
+  private Path publish(FileOutputStream file, Path unfinished, String id) throws IOException {
+    file.getFD().sync();
+    // Windows renames no open file.
+    file.close();
+    Path directory = directory(id.substring(0, 2));
+    database.change(
+        Durability.LATER,
+        sql -> Files.move(unfinished, fileOf(id), StandardCopyOption.ATOMIC_MOVE));
+    sync(directory);
+    return directory;
+  }
+
+  private Path directory(String name) throws IOException {
+    Path directory = folder.resolve(name);
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+      sync(folder);
+      sync(Objects.requireNonNull(folder.getParent()));
+    }
+    return directory;
+  }
+
+  /** Makes the names in a folder survive a power cut. Windows opens no folder, and needs none. */
+  private static void sync(Path directory) throws IOException {
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      try (FileChannel channel = FileChannel.open(directory)) {
+        channel.force(true);
+      }
+    }
+  }
+
+  /** Also deletes what killed processes have left unfinished. */
+  @Override
+  public List<String> ids() {
+    Instant abandoned = Instant.now().minus(ABANDONED_AFTER);
+    File[] directories = Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0]);
+    List<String> ids = new ArrayList<>();
+    for (File directory : directories) {
+      for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
+        if (ID.matcher(file.getName()).matches()) {
+          ids.add(file.getName());
+        } else if (directory.getName().equals(UNFINISHED)
+            && file.lastModified() < abandoned.toEpochMilli()) {
+          delete(file.toPath());
+        }
+      }
+    }
+    return ids;
+  }
+
+  @Override
+  public long newestWriteTime(String id) {
+    return TimeUnit.MILLISECONDS.toMicros(fileOf(id).toFile().lastModified());
+  }
+
+  /** Keeps the file if its blob has a record again. */
+  @Override
+  public void deleteWrittenUntil(String id, long time) {
+    database.change(
+        Durability.LATER,
+        sql -> {
+          if (newestWriteTime(id) <= time
+              && sql.number("SELECT count(*) FROM blobs WHERE id = ?", id) == 0) {
+            delete(fileOf(id));
+          }
+        });
+  }
+
+  /** Windows keeps a file that is being read. It has no record, so a later collection finds it. */
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOG.atInfo().addKeyValue("file", file).log("A file is deleted later: {}", e.toString());
+    }
+  }
+
+  interface FileWork<T> {
+    T run() throws IOException;
+  }
+
+  private <T> T attempt(FileWork<T> work) {
+    try {
+      return work.run();
+    } catch (IOException e) {
+      throw database.failure(e);
+    }
+  }
+}

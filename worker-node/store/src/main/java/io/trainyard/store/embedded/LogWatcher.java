@@ -1,0 +1,102 @@
+package io.trainyard.store.embedded;
+
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.embedded.RecordTable.Range;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.Partition;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows the offsets of all partitions, and wakes the readers of this process when they change.
+ * SQLite cannot report the writes of other processes, so one thread asks for its version number:
+ * often just after a run has changed, when an answer is likely, and else ten times a second.
+ * Thread-safe.
+ */
+final class LogWatcher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogWatcher.class);
+  private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
+  private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** A record is late by at most this share of the silence before it. */
+  private static final int PAUSES_PER_SILENCE = 8;
+
+  private final RecordTable table;
+  private final Sql versions;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("log-watch", task));
+  private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+  private volatile Map<Partition, Range> ranges;
+  private volatile long runsChangedAt = System.nanoTime();
+  private long version = -1;
+
+  LogWatcher(RecordTable table) {
+    this.table = table;
+    this.versions = table.database().connect();
+    this.ranges = table.ranges();
+    thread.execute(this::watch);
+  }
+
+  /** As of the last look at the database. */
+  Range range(Partition partition) {
+    return ranges.getOrDefault(partition, Range.EMPTY);
+  }
+
+  /** The listener must not block. */
+  void listen(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  void forget(Runnable listener) {
+    listeners.remove(listener);
+  }
+
+  /** Looks at the database now. */
+  synchronized void refresh() {
+    Map<Partition, Range> now = table.ranges();
+    if (!now.equals(ranges)) {
+      if (!Objects.equals(now.get(Partition.JOURNAL), ranges.get(Partition.JOURNAL))) {
+        runsChangedAt = System.nanoTime();
+      }
+      ranges = now;
+      listeners.forEach(Runnable::run);
+    }
+  }
+
+  private void watch() {
+    try {
+      long now = versions.number("PRAGMA data_version");
+      if (now != version) {
+        refresh();
+        version = now;
+      }
+    } catch (SQLException | LogException e) {
+      // The health check reports it; a warning ten times a second would fill the disk.
+      LOG.atDebug().setCause(e).log("The database cannot be read at the moment");
+    }
+    long pause = (System.nanoTime() - runsChangedAt) / PAUSES_PER_SILENCE;
+    var unused =
+        thread.schedule(
+            this::watch,
+            Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, pause)),
+            TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    try {
+      versions.close();
+    } catch (SQLException e) {
+      throw table.database().failure(e);
+    }
+  }
+}

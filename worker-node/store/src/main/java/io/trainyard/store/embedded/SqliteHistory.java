@@ -1,0 +1,148 @@
+package io.trainyard.store.embedded;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.embedded.Database.Durability;
+import io.trainyard.store.table.HistoryTable;
+import io.trainyard.store.table.MetricPosition;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The run history in tables. No write waits for the disk: a power cut that takes it also takes the
+ * later bookmark, so the records are copied again.
+ */
+record SqliteHistory(Database database) implements HistoryTable {
+  private static final String LINES = "SELECT line FROM run_logs WHERE run_id = ?";
+  private static final String NEWEST_FIRST = " ORDER BY attempt DESC, sequence DESC, node_id, at";
+
+  @Override
+  public CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
+    return append(
+        "REPLACE INTO run_metrics VALUES (?, ?, ?, ?)",
+        metrics.stream()
+            .map(m -> new Object[] {m.runId(), m.attempt(), m.sequence(), Json.text(m)})
+            .toList());
+  }
+
+  @Override
+  public CompletableFuture<Void> appendLines(List<LogLine> lines) {
+    return append(
+        "REPLACE INTO run_logs VALUES (?, ?, ?, ?, ?, ?)",
+        lines.stream().map(SqliteHistory::values).toList());
+  }
+
+  private static Object[] values(LogLine line) {
+    return new Object[] {
+      HistoryTable.runOf(line),
+      HistoryTable.attemptOf(line),
+      line.sequence(),
+      line.nodeId(),
+      line.at().toEpochMilli(),
+      Json.text(line)
+    };
+  }
+
+  private CompletableFuture<Void> append(String insert, List<Object[]> rows) {
+    try {
+      if (!rows.isEmpty()) {
+        database.change(
+            Durability.LATER,
+            sql -> {
+              for (Object[] row : rows) {
+                sql.update(insert, row);
+              }
+            });
+      }
+      return CompletableFuture.completedFuture(null);
+    } catch (TrainyardException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public Supplier<List<String>> metrics(String runId, MetricPosition after, int limit) {
+    return () ->
+        texts(
+            "SELECT point FROM run_metrics WHERE run_id = ? AND (attempt, sequence) > (?, ?)"
+                + " ORDER BY attempt, sequence LIMIT ?",
+            runId,
+            after.attempt(),
+            after.sequence(),
+            limit);
+  }
+
+  @Override
+  public List<String> lastLines(String runId, @Nullable Integer attempt, int limit) {
+    return attempt == null
+        ? texts(LINES + NEWEST_FIRST + " LIMIT ?", runId, limit)
+        : texts(LINES + " AND attempt = ?" + NEWEST_FIRST + " LIMIT ?", runId, attempt, limit);
+  }
+
+  @Override
+  public void forEachLine(String runId, Consumer<String> action) {
+    var unused =
+        database.read(
+            sql ->
+                sql.query(
+                    LINES,
+                    row -> {
+                      action.accept(row.getString(1));
+                      return true;
+                    },
+                    runId));
+  }
+
+  @Override
+  public Optional<byte[]> sample(String runId) {
+    return database.read(
+        sql ->
+            sql.first(
+                "SELECT sample FROM run_metric_samples WHERE run_id = ?",
+                r -> r.getBytes(1),
+                runId));
+  }
+
+  @Override
+  public void storeSample(String runId, byte[] sample) {
+    database.change(
+        Durability.LATER,
+        sql -> sql.update("REPLACE INTO run_metric_samples VALUES (?, ?)", runId, sample));
+  }
+
+  @Override
+  public void deleteSample(String runId) {
+    delete(runId, "run_metric_samples");
+  }
+
+  @Override
+  public void remove(String runId) {
+    delete(runId, "run_metrics", "run_logs", "run_metric_samples");
+  }
+
+  private void delete(String runId, String... tables) {
+    database.change(
+        Durability.AT_ONCE,
+        sql -> {
+          for (String table : tables) {
+            sql.update("DELETE FROM " + table + " WHERE run_id = ?", runId);
+          }
+        });
+  }
+
+  @Override
+  public Set<String> runIds() {
+    return Set.copyOf(texts("SELECT run_id FROM run_metrics UNION SELECT run_id FROM run_logs"));
+  }
+
+  private List<String> texts(String query, Object... values) {
+    return database.read(sql -> sql.query(query, row -> row.getString(1), values));
+  }
+}

@@ -1,0 +1,173 @@
+package io.trainyard.store.embedded;
+
+import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.topic.Topics;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.embedded.Database.Durability;
+import io.trainyard.store.embedded.SqliteLogReader.Options;
+import io.trainyard.store.log.LogException;
+import io.trainyard.store.log.LogReader;
+import io.trainyard.store.log.LogRecord;
+import io.trainyard.store.log.LogRestorer;
+import io.trainyard.store.log.LogWriter;
+import io.trainyard.store.log.NewRecord;
+import io.trainyard.store.log.Partition;
+import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The log in a table, with the topics, partitions and offsets that it would have in Kafka. */
+final class SqliteLog implements RecordLog, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SqliteLog.class);
+
+  private final RecordTable table;
+  private final LogWatcher watcher;
+  private final InstantSource clock;
+  private final String id;
+
+  /** Callers of the methods that return a future must not block. */
+  private final ExecutorService requests =
+      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("log-requests", task));
+
+  SqliteLog(Database database, InstantSource clock) {
+    this.table = new RecordTable(database);
+    this.watcher = new LogWatcher(table);
+    this.clock = clock;
+    this.id =
+        database.read(sql -> sql.query("SELECT id FROM identity", row -> row.getString(1))).get(0);
+  }
+
+  @Override
+  public String id() {
+    return id;
+  }
+
+  @Override
+  public LogWriter writer(String purpose, Duration deliveryTimeout, Duration linger) {
+    return new SqliteLogWriter(purpose, this::append, deliveryTimeout, linger);
+  }
+
+  private List<Long> append(List<NewRecord> records) {
+    List<Long> offsets = table.append(records, clock);
+    try {
+      watcher.refresh();
+    } catch (LogException e) {
+      // The records are written, and must not be written again.
+      LOG.atDebug().setCause(e).log("Readers learn of new records with the next look");
+    }
+    return offsets;
+  }
+
+  @Override
+  public LogReader reader(String purpose, Reading reading) {
+    return reader(new Options(null, reading.recordsPerPoll(), reading.isStrict()));
+  }
+
+  @Override
+  public LogReader groupReader(String purpose, String group, int recordsPerPoll) {
+    return reader(new Options(group, recordsPerPoll, false));
+  }
+
+  @Override
+  public LogReader taskReader(String workerId) {
+    Partition own = table.taskPartition(workerId);
+    LogReader reader = reader(new Options(Topics.WORKER_GROUP, 1, false));
+    reader.assign(List.of(own));
+    return reader;
+  }
+
+  private LogReader reader(Options options) {
+    return new SqliteLogReader(table, watcher, options);
+  }
+
+  @Override
+  public CompletableFuture<Long> endOffset(Partition partition) {
+    return ask(
+        () -> {
+          watcher.refresh();
+          return watcher.range(partition).end();
+        });
+  }
+
+  @Override
+  public CompletableFuture<Map<Partition, Long>> bookmarks(String group) {
+    return ask(() -> table.bookmarks(group));
+  }
+
+  @Override
+  public CompletableFuture<Void> saveBookmarks(String group, Map<Partition, Long> offsets) {
+    return ask(() -> offsets).thenAcceptAsync(all -> table.saveBookmarks(group, all), requests);
+  }
+
+  private <T> CompletableFuture<T> ask(Supplier<T> request) {
+    try {
+      return CompletableFuture.supplyAsync(request, requests);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.failedFuture(new LogException("the log is closed", e));
+    }
+  }
+
+  @Override
+  public Runnable retention(Optional<Duration> limit) {
+    return new SqliteRetention(table, limit, clock)::tick;
+  }
+
+  @Override
+  public KafkaStatus status() {
+    List<KafkaStatus.Topic> topics =
+        Stream.of(Topics.values())
+            .map(topic -> new KafkaStatus.Topic(topic.topicName(), topic.partitions(), 1, 0))
+            .toList();
+    try {
+      watcher.refresh();
+    } catch (LogException e) {
+      return new KafkaStatus(
+          Health.State.DOWN, List.of(), null, List.of(), 0, null, e.getMessage());
+    }
+    String why = "The embedded mode runs no Kafka; SQLite keeps these topics.";
+    return new KafkaStatus(Health.State.UP, List.of(), null, topics, 0, null, why);
+  }
+
+  @Override
+  public LogRestorer restorer() {
+    return new LogRestorer() {
+      @Override
+      public void skipTo(Partition partition, long offset) {
+        table.skipTo(partition, offset);
+      }
+
+      @Override
+      public void append(List<LogRecord> records) {
+        table.restore(records);
+      }
+
+      @Override
+      public void close() {
+        // A change makes this a commit, which syncs all before it.
+        table
+            .database()
+            .change(
+                Durability.AT_ONCE, sql -> sql.script("PRAGMA user_version = " + Schema.FORMAT));
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    requests.shutdownNow();
+    watcher.close();
+  }
+}

@@ -1,0 +1,31 @@
+package io.trainyard.store.move;
+
+import io.trainyard.store.blob.Checksums;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
+
+/** Stands for a collection of values in any order. For one thread. */
+final class Fingerprint {
+  private final MessageDigest digest = Checksums.sha256();
+  private long count;
+  private long sum;
+
+  /** Adds one value, given as its fields: bytes, or anything with a stable text. */
+  void add(@Nullable Object... fields) {
+    for (Object field : fields) {
+      byte[] bytes =
+          field instanceof byte[] given ? given : ("" + field).getBytes(StandardCharsets.UTF_8);
+      digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());
+      digest.update(bytes);
+    }
+    sum += ByteBuffer.wrap(digest.digest()).getLong();
+    count++;
+  }
+
+  @Override
+  public String toString() {
+    return count + " with the checksum " + Long.toHexString(sum);
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.store.redis;
+
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.resource.ClientResources;
+import io.trainyard.contract.port.PortOwners;
+import java.net.URI;
+import java.time.Duration;
+
+/**
+ * The address of Redis.
+ *
+ * @param uri with the user name and password if Redis needs them; {@code rediss} stands for TLS
+ * @param timeout for a command, after which Cassandra is asked instead
+ * @param onlyOwn whether to refuse a Redis that another user of this computer runs
+ */
+public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(250);
+
+  /** The address for the Redis client, with this timeout for commands. */
+  public RedisURI address(Duration commandTimeout) {
+    RedisURI address = RedisURI.create(uri);
+    address.setTimeout(commandTimeout);
+    return address;
+  }
+
+  /** The threads and connections of a client. Whoever builds them must also shut them down. */
+  public ClientResources.Builder resources() {
+    ClientResources.Builder resources = ClientResources.builder();
+    return onlyOwn
+        ? resources.nettyCustomizer(new PeerCheck(PortOwners.ofThisComputer()))
+        : resources;
+  }
+
+  /** Leaves out the password. */
+  @Override
+  public String toString() {
+    return "RedisSettings[" + uri.getHost() + ":" + uri.getPort() + "]";
+  }
+}

@@ -1,0 +1,115 @@
+package io.trainyard.store.table;
+
+import io.trainyard.contract.telemetry.Counting;
+import io.trainyard.contract.telemetry.LogHistory;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Stores metrics and log lines of runs permanently. The key of a metric is (run, attempt,
+ * sequence), so writing it again changes nothing. Safe for use by any thread.
+ *
+ * <p>It stores every metric that it gets; the journal decides which of them count.
+ */
+public record RunHistory(HistoryTable table) implements MetricStore {
+  /** Metrics that one request reads. Two pages are in memory at once. */
+  private static final int METRICS_PER_PAGE = 5_000;
+
+  /**
+   * Stores metrics. Blocks only while too many writes are in flight.
+   *
+   * @return completes when all are stored; fails with a TrainyardException, and then all can be
+   *     stored again without harm
+   */
+  public CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
+    return table.appendMetrics(metrics);
+  }
+
+  /** Stores log lines as {@link #appendMetrics} does metrics. Skips lines that belong to no run. */
+  public CompletableFuture<Void> appendLogs(List<LogLine> lines) {
+    return table.appendLines(lines.stream().filter(line -> line.runId() != null).toList());
+  }
+
+  /** Requests the next page while the action handles the current one. */
+  @Override
+  public void forEachMetric(
+      String runId, MetricPosition after, Counting counting, Consumer<Metric> action) {
+    List<String> page = table.metrics(runId, after, METRICS_PER_PAGE).get();
+    while (!page.isEmpty()) {
+      MetricPosition end =
+          nextPosition(StoredJson.read(page.get(page.size() - 1), Metric.class), counting);
+      Supplier<List<String>> next =
+          page.size() < METRICS_PER_PAGE ? List::of : table.metrics(runId, end, METRICS_PER_PAGE);
+      for (String json : page) {
+        Metric metric = StoredJson.read(json, Metric.class);
+        if (counting.metric(metric.attempt(), metric.iteration())) {
+          action.accept(metric);
+        }
+      }
+      page = next.get();
+    }
+  }
+
+  /** If a metric does not count, the rest of its attempt does not count either. */
+  private static MetricPosition nextPosition(Metric last, Counting counting) {
+    boolean counts = counting.metric(last.attempt(), last.iteration());
+    return new MetricPosition(last.attempt(), counts ? last.sequence() : Long.MAX_VALUE);
+  }
+
+  @Override
+  public Optional<byte[]> sample(String runId) {
+    return table.sample(runId);
+  }
+
+  @Override
+  public void storeSample(String runId, byte[] sample) {
+    table.storeSample(runId, sample);
+  }
+
+  @Override
+  public void deleteSample(String runId) {
+    table.deleteSample(runId);
+  }
+
+  /** The last lines of a run, oldest first. */
+  public LogHistory logs(String runId, int limit) {
+    List<String> newest = table.lastLines(runId, null, limit + 1);
+    List<LogLine> lines = oldestFirst(newest.subList(0, Math.min(limit, newest.size())));
+    return new LogHistory(runId, lines, newest.size() <= limit);
+  }
+
+  /** The last lines of one attempt, oldest first. */
+  public List<LogLine> lastLines(String runId, int attempt, int limit) {
+    return oldestFirst(table.lastLines(runId, attempt, limit));
+  }
+
+  private static List<LogLine> oldestFirst(List<String> newestFirst) {
+    List<LogLine> lines = new ArrayList<>();
+    newestFirst.forEach(json -> lines.add(StoredJson.read(json, LogLine.class)));
+    Collections.reverse(lines);
+    return lines;
+  }
+
+  /** All lines of a run, in any order. */
+  public void forEachLine(String runId, Consumer<LogLine> action) {
+    table.forEachLine(runId, json -> action.accept(StoredJson.read(json, LogLine.class)));
+  }
+
+  /** All runs that have a history. Slow. */
+  public Set<String> runIds() {
+    return table.runIds();
+  }
+
+  /** Deletes the history of a run. */
+  public void remove(String runId) {
+    table.remove(runId);
+  }
+}
