@@ -35,22 +35,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records that 10,000 runs leave in Kafka within 30 days: 33 of each 34 succeeded, 400
+ * Writes the records that many runs leave in the log within 30 days: 33 of each 34 succeeded, 400
  * are trials of ten searches, and 30 models have a label. All runs share the model of one real run.
  */
 final class MonthOfRuns {
-  static final int RUNS = 10_000;
   private static final int RUNS_A_DAY = 334;
   private static final int SEARCHES = 10;
   private static final int TRIALS = 40;
   private static final int EPOCHS = 5;
   private static final int POINTS_AN_EPOCH = 3;
   private static final int LINES = 6;
-  private static final Duration BETWEEN_RUNS = Duration.ofDays(30).dividedBy(RUNS);
 
   private final DatedRecordWriter writer;
   private final RunView trained;
   private final RunResult result;
+  private final int runs;
   private final Instant end;
   private Owner owner = new Owner("worker-1", 0);
   private int written;
@@ -58,7 +57,8 @@ final class MonthOfRuns {
   /**
    * @param trained a run that has succeeded in this cluster
    */
-  MonthOfRuns(DatedRecordWriter writer, RunView trained, Instant now) {
+  MonthOfRuns(DatedRecordWriter writer, RunView trained, int runs, Instant now) {
+    this.runs = runs;
     this.writer = writer;
     this.trained = trained;
     this.result = Objects.requireNonNull(trained.result());
@@ -67,7 +67,7 @@ final class MonthOfRuns {
 
   void write() {
     for (int search = 1; search <= SEARCHES; search++) {
-      for (int i = 0; i < RUNS / SEARCHES - TRIALS; i++) {
+      for (int i = 0; i < runs / SEARCHES - TRIALS; i++) {
         writeRun(spec(written), null);
       }
       writeSearch(search);
@@ -198,7 +198,7 @@ final class MonthOfRuns {
   }
 
   private Instant now() {
-    return end.minus(BETWEEN_RUNS.multipliedBy(RUNS - written));
+    return end.minus(Duration.ofDays(30).dividedBy(runs).multipliedBy(runs - written));
   }
 
   private static String hash(String id) {

@@ -1,0 +1,125 @@
+"""Compares the embedded mode with the local cluster, on the same data and in one run. Needs Linux.
+
+It measures the embedded mode, moves the data into a cluster, and measures that.
+"""
+
+import argparse
+import json
+import os
+import random
+import statistics
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+from typing import Any
+
+ROWS = 1000
+COLUMNS = 30
+ROUNDS = 3
+SECONDS_UNTIL_IDLE = 120
+SECONDS_OF_IDLE = 30
+
+
+def trainyard(*arguments: str | Path) -> str:
+    program = os.environ.get("TRAINYARD", "trainyard")
+    return subprocess.run([program, *arguments], check=True, stdout=subprocess.PIPE).stdout.decode()
+
+
+def seconds(*commands: list[str | Path]) -> float:
+    start = time.monotonic()
+    for command in commands:
+        trainyard(*command)
+    return time.monotonic() - start
+
+
+def write_table(file: Path, seed: int) -> Path:
+    """Each seed gives another dataset, so that every training stores its own."""
+    generator = random.Random(seed)
+    lines = [",".join([*(f"x{column}" for column in range(COLUMNS)), "label"])]
+    for _ in range(ROWS):
+        row = [round(generator.gauss(0, 1), 3) for _ in range(COLUMNS)]
+        label = "yes" if row[0] * row[1] + row[2] + generator.gauss(0, 0.5) > 0 else "no"
+        lines.append(",".join([*map(str, row), label]))
+    file.write_text("\n".join(lines) + "\n")
+    return file
+
+
+def train(folder: Path) -> list[str | Path]:
+    seed = random.randrange(10**9)
+    return ["train", write_table(folder / f"table-{seed}.csv", seed), "--label", "label", "--yes"]
+
+
+def from_stopped(*commands: list[str | Path]) -> float:
+    trainyard("down")
+    return seconds(*commands)
+
+
+def processor_seconds(pids: list[int]) -> float:
+    fields = [Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split() for pid in pids]
+    return sum(int(one[11]) + int(one[12]) for one in fields) / os.sysconf("SC_CLK_TCK")
+
+
+def idle(home: Path) -> dict[str, float]:
+    time.sleep(SECONDS_UNTIL_IDLE)
+    status = json.loads(trainyard("status", "--json"))
+    pids = [service["pid"] for service in status["services"] if service["pid"]]
+    pids.append(json.loads((home / "supervisor.json").read_text())["process"]["pid"])
+    before = processor_seconds(pids)
+    time.sleep(SECONDS_OF_IDLE)
+    return {
+        "idle: MB": status["cluster"]["memoryBytes"] / 1e6,
+        "idle: % of a core": 100 * (processor_seconds(pids) - before) / SECONDS_OF_IDLE,
+    }
+
+
+def speeds(report: dict[str, Any]) -> dict[str, float]:
+    delivery = report["metricDelivery"]
+    return {f"{run['model']}: images/s": run["imagesPerSecond"] for run in report["trainings"]} | {
+        "a metric reaches a client: median ms": delivery["medianMillis"],
+        "a metric reaches a client: 99 % ms": delivery["p99Millis"],
+    }
+
+
+def measure(home: Path, tables: Path, with_speeds: bool) -> dict[str, float]:
+    # The first start writes class archives when it stops.
+    trainyard(*train(tables))
+    figures = {
+        "stopped to the list of models: s": statistics.median(
+            from_stopped(["start"], ["model", "list"]) for _ in range(ROUNDS)
+        ),
+        "stopped to the verdict: s": statistics.median(
+            from_stopped(train(tables)) for _ in range(ROUNDS)
+        ),
+        "running to the verdict: s": seconds(train(tables)),
+    } | idle(home)
+    return figures | (speeds(json.loads(trainyard("bench", "--json"))) if with_speeds else {})
+
+
+def report(embedded: dict[str, float], cluster: dict[str, float]) -> list[str]:
+    return [f"{'':40}{'embedded':>10}{'cluster':>10}{'ratio':>8}"] + [
+        f"{name:40}{value:10.1f}{cluster[name]:10.1f}{value / cluster[name]:8.2f}"
+        for name, value in embedded.items()
+    ]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--home", type=Path, help="a home of the embedded mode; its data is moved")
+    parser.add_argument("--no-speeds", action="store_true", help="leave out the runs on MNIST")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as scratch:
+        home = (options.home or Path(scratch, "home")).resolve()
+        os.environ["TRAINYARD_HOME"] = str(home)
+        try:
+            embedded = measure(home, Path(scratch), not options.no_speeds)
+            print(embedded, flush=True)
+            print(f"moved into a cluster in {seconds(['up', '--detach']):.0f} s", flush=True)
+            cluster = measure(home, Path(scratch), not options.no_speeds)
+        finally:
+            trainyard("down")
+    print(*report(embedded, cluster), sep="\n")
+
+
+if __name__ == "__main__":
+    main()
