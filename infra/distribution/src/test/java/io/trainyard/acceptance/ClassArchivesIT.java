@@ -14,27 +14,36 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The program contains class archives, so that the first start is as fast as later ones. */
+@OwnCluster(OwnCluster.SHARED)
 class ClassArchivesIT {
   private static final Path LIB = Path.of("target/trainyard/lib").toAbsolutePath();
 
   private final TestCluster cluster = TestCluster.shared();
 
-  @Test
-  void everyJvmUsesAnArchiveOfTheProgram() throws IOException {
+  @ParameterizedTest
+  @MethodSource(Mode.TESTED)
+  void everyJvmUsesAnArchiveOfTheProgram(Mode mode) throws IOException {
     assumeTrue(
         Files.isReadable(Path.of("/proc/self/maps")),
         "skipped: this system does not list mapped files");
-    JsonNode status = cluster.trainyard("status", "--json").json();
+    mode.shared().wakeWorker();
+    String prefix = mode == Mode.EMBEDDED ? "embedded_" : "";
+    JsonNode status = mode.shared().trainyard("status", "--json").json();
     List<String> without = new ArrayList<>();
     for (JsonNode service : status.path("services")) {
       String kind = service.path("kind").asText();
-      if (!kind.equals("redis") && !mapsArchive(kind, service.path("pid").asLong())) {
+      if (!kind.equals("redis") && !mapsArchive(prefix + kind, service.path("pid").asLong())) {
         without.add(service.path("name").asText());
       }
     }
-    assertThat(status.path("services")).hasSize(6);
+    if (mode == Mode.CLUSTER) {
+      assertThat(status.path("services")).hasSize(6);
+    }
+    assertThat(status.path("services").findValuesAsText("kind")).contains("master", "worker");
     assertThat(without).isEmpty();
     assertThat(LIB.resolve("archive/command.jsa")).exists();
   }
@@ -91,11 +100,12 @@ class ClassArchivesIT {
     assertThat(version.err()).doesNotContainIgnoringCase("archive");
   }
 
-  @Test
-  void nothingIsUnpackedOrArchivedInTheHomeFolder() {
+  @ParameterizedTest
+  @MethodSource(Mode.TESTED)
+  void nothingIsUnpackedOrArchivedInTheHomeFolder(Mode mode) {
     assertThat(LIB.resolve("natives")).isNotEmptyDirectory();
-    assertThat(cluster.home().resolve("cache/natives")).doesNotExist();
-    assertThat(cluster.home().resolve("cache/classes")).doesNotExist();
+    assertThat(mode.shared().home().resolve("cache/natives")).doesNotExist();
+    assertThat(mode.shared().home().resolve("cache/classes")).doesNotExist();
   }
 
   private static boolean mapsArchive(String kind, long pid) throws IOException {

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code trainyard doctor} on this computer, which can run Trainyard. */
+@OwnCluster(OwnCluster.SHARED)
 class DoctorIT {
   private static final Path PROGRAM = Path.of("target/trainyard/bin/trainyard").toAbsolutePath();
 
@@ -49,14 +52,14 @@ class DoctorIT {
     assertThat(doctor.err()).isEmpty();
   }
 
-  @Test
-  void reportsTheRunningCluster() {
-    ShellCommand.Result doctor = TestCluster.shared().trainyard("doctor");
+  @ParameterizedTest
+  @MethodSource(Mode.TESTED)
+  void reportsWhatRuns(Mode mode) {
+    String what = mode == Mode.EMBEDDED ? "The embedded mode" : "The default local cluster";
+    ShellCommand.Result doctor = mode.shared().trainyard("doctor");
 
     assertThat(doctor.exitCode()).as(doctor.out()).isZero();
-    assertThat(doctor.out())
-        .contains("The default local cluster is running")
-        .contains("Ready to train");
+    assertThat(doctor.out()).contains(what + " is running").contains("Ready to train");
   }
 
   private ShellCommand.Result doctor(Map<String, String> variables, String... options) {

@@ -13,31 +13,24 @@ import java.util.Map;
 import java.util.Random;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Exports a run, deletes all data of the cluster, and imports the run into the empty cluster. It
- * takes over the shared cluster when the other tests are done with it.
- */
-@OwnCluster
+/** Exports a run from a cluster, and imports it into an empty home of the embedded mode. */
+@OwnCluster(OwnCluster.SHARED)
 @Tag("long")
 class ExportIT {
   @TempDir Path folder;
 
-  @SuppressWarnings("NullAway.Init")
-  private TestCluster cluster;
+  private final TestCluster target = TestCluster.embedded(Map.of());
 
-  @BeforeEach
-  void start() {
-    cluster = TestCluster.shared();
-  }
+  /** Where commands go: the source, and later the target. */
+  private TestCluster cluster = TestCluster.sharedCluster();
 
   @AfterEach
   void stop() {
-    cluster.close();
+    target.close();
   }
 
   @Test
@@ -71,9 +64,8 @@ class ExportIT {
     String prices = folder.resolve("prices.zip").toString();
     String priced = exportRunWithANumber(prices);
 
-    succeeds("down", "--purge", "--yes");
-    succeeds("up", "--detach");
-    assertThat(cluster.trainyard("show", run).exitCode()).as("the run is deleted").isEqualTo(1);
+    cluster = target;
+    assertThat(cluster.trainyard("show", run).exitCode()).as("the run is unknown").isEqualTo(1);
     byte[] half = Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) / 2);
     Path cut = Files.write(folder.resolve("cut.zip"), half);
     assertThat(cluster.trainyard("import", cut.toString()).err()).contains("cut off");

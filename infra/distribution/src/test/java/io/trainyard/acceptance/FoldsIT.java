@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** A run with folds on the two workers of a local cluster. */
 @Tag("long")
+@OwnCluster(OwnCluster.SHARED)
 class FoldsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int EPOCHS = 4;
 
-  private final TestCluster cluster = TestCluster.shared();
+  private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> runs = new ArrayList<>();
 
   @BeforeEach
@@ -36,7 +37,7 @@ class FoldsIT {
 
   @Test
   void theModelIsTheSameAfterAPauseAndAKilledHelper() {
-    JsonNode undisturbed = awaitSuccess(submit(EPOCHS, "best"));
+    JsonNode undisturbed = cluster.awaitSuccess(submit(EPOCHS, "best"));
     assertThat(undisturbed.at("/result/workers").findValuesAsText("workers")).contains("2");
     assertThat(undisturbed.at("/result/testAccuracy").asDouble()).isGreaterThan(0.8);
 
@@ -47,7 +48,7 @@ class FoldsIT {
     cluster.post("/api/v1/runs/" + run + "/resume", Map.of());
     helperOf(awaitRun(run, view -> view.at("/progress/workers/speeds").size() == 2))
         .destroyForcibly();
-    JsonNode disturbed = awaitSuccess(run);
+    JsonNode disturbed = cluster.awaitSuccess(run);
 
     assertThat(disturbed.path("attempts")).hasSize(2);
     assertThat(disturbed.at("/attempts/1/resumedFrom").asLong()).isPositive();
@@ -56,12 +57,12 @@ class FoldsIT {
 
   @Test
   void aRunContinuesFromTheNetworksOfItsModel() {
-    JsonNode first = awaitSuccess(submit(1, "last"));
+    JsonNode first = cluster.awaitSuccess(submit(1, "last"));
 
     ShellCommand.Result continued =
         cluster.trainyard("continue", first.path("runId").asText(), "--epochs", "1", "--json");
 
-    JsonNode second = awaitSuccess(continued.lastJson().required("runId").asText());
+    JsonNode second = cluster.awaitSuccess(continued.lastJson().required("runId").asText());
     assertThat(second.at("/result/epochs").asInt()).isEqualTo(2);
     assertThat(second.at("/result/trainLoss").asDouble())
         .isLessThan(0.9 * first.at("/result/trainLoss").asDouble());
@@ -85,12 +86,6 @@ class FoldsIT {
     String run = TestCluster.json(cluster.post("/send_task/MLP", task)).required("runId").asText();
     runs.add(run);
     return run;
-  }
-
-  private JsonNode awaitSuccess(String run) {
-    JsonNode ended = awaitRun(run, view -> view.has("endedAt"));
-    assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
-    return ended;
   }
 
   private JsonNode awaitRun(String run, Predicate<JsonNode> condition) {

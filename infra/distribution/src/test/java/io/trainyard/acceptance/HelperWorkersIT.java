@@ -15,23 +15,24 @@ import org.junit.jupiter.api.Test;
 
 /** Two workers learn one run together. */
 @Tag("long")
+@OwnCluster(OwnCluster.SHARED)
 class HelperWorkersIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private final TestCluster cluster = TestCluster.shared();
+  private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> runs = new ArrayList<>();
 
   @Test
   void theResultIsTheSameIfTheHelperIsKilled() {
     cluster.storeSyntheticDigits();
-    JsonNode undisturbed = awaitSuccess(submit());
+    JsonNode undisturbed = cluster.awaitSuccess(submit());
     assertThat(undisturbed.path("result").path("workers").toString())
         .isEqualTo("[{\"iteration\":1,\"workers\":2}]");
 
     String run = submit();
     await().atMost(TIMEOUT).until(() -> run(run).at("/progress/workers/speeds").size() == 2);
     helperOf(run(run)).destroyForcibly();
-    JsonNode disturbed = awaitSuccess(run);
+    JsonNode disturbed = cluster.awaitSuccess(run);
 
     assertThat(disturbed.path("attempts")).hasSize(1);
     assertThat(disturbed.path("result").path("modelId"))
@@ -42,7 +43,8 @@ class HelperWorkersIT {
   void aWorkerOfTheSameComputerDoesNotHelpUnasked() {
     cluster.storeSyntheticDigits();
 
-    JsonNode ended = awaitSuccess(submit(Map.of("dataset", "synthetic-digits", "epochs", 1)));
+    JsonNode ended =
+        cluster.awaitSuccess(submit(Map.of("dataset", "synthetic-digits", "epochs", 1)));
 
     assertThat(ended.path("result").has("workers")).as(ended.toString()).isFalse();
   }
@@ -60,13 +62,6 @@ class HelperWorkersIT {
     String run = TestCluster.json(cluster.post("/send_task/CNN", task)).path("runId").asText();
     runs.add(run);
     return run;
-  }
-
-  private JsonNode awaitSuccess(String run) {
-    await().atMost(TIMEOUT).until(() -> run(run).has("endedAt"));
-    JsonNode ended = run(run);
-    assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
-    return ended;
   }
 
   private JsonNode run(String run) {

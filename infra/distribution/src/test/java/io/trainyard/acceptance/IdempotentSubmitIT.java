@@ -11,8 +11,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Submissions with the same key create one run, also if they are sent at the same time. */
+@InBothModes
+@OwnCluster(OwnCluster.SHARED)
 class IdempotentSubmitIT {
-  private final TestCluster cluster = TestCluster.shared();
+  private final TestCluster cluster;
+
+  IdempotentSubmitIT(Mode mode) {
+    cluster = mode.shared();
+  }
 
   @Test
   void fiftySubmissionsWithOneKeyCreateOneRun() {

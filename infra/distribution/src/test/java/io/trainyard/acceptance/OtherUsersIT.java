@@ -16,15 +16,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
 /**
  * What another user of the same computer can reach: every port, but none of the secrets. If the
  * tests do not run as root, the same user asks, but also without a login.
  */
+@InBothModes
+@OwnCluster(OwnCluster.SHARED)
 class OtherUsersIT {
-  private static final TestCluster CLUSTER = TestCluster.shared();
 
   /**
    * Requests in the protocols of the services, each with a pattern of the answer without a login.
@@ -45,30 +46,42 @@ class OtherUsersIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  private static List<InetSocketAddress> ports = List.of();
+  private final Mode mode;
+  private final TestCluster cluster;
 
-  @BeforeAll
-  static void findPorts() throws IOException {
+  OtherUsersIT(Mode mode) {
+    this.mode = mode;
+    this.cluster = mode.shared();
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void includeAWorker(Mode mode) {
+    mode.shared().wakeWorker();
+  }
+
+  private List<InetSocketAddress> ports() throws IOException {
     assumeTrue(Files.exists(Path.of("/proc/net/tcp")), "finding open ports needs Linux");
     long supervisor =
         new ObjectMapper()
-            .readTree(CLUSTER.home().resolve("supervisor.json").toFile())
+            .readTree(cluster.home().resolve("supervisor.json").toFile())
             .at("/process/pid")
             .asLong();
-    ports = ListeningPorts.of(ProcessHandle.of(supervisor).orElseThrow());
+    return ListeningPorts.of(ProcessHandle.of(supervisor).orElseThrow());
   }
 
   @Test
-  void allPortsAreOnLoopbackAddresses() {
-    // The supervisor, three nodes, Redis, and two ports each of Kafka and Cassandra.
-    assertThat(ports).hasSizeGreaterThanOrEqualTo(9);
-    assertThat(ports).allMatch(port -> port.getAddress().isLoopbackAddress());
+  void allPortsAreOnLoopbackAddresses() throws IOException {
+    // The supervisor and two nodes; in a cluster another worker, Redis, and two ports each of Kafka
+    // and Cassandra.
+    assertThat(ports())
+        .hasSizeGreaterThanOrEqualTo(mode == Mode.EMBEDDED ? 3 : 9)
+        .allMatch(port -> port.getAddress().isLoopbackAddress());
   }
 
   @Test
   void noServiceAnswersRequestsWithoutALogin() throws IOException {
     try (OtherUserRequests stranger = new OtherUserRequests()) {
-      for (InetSocketAddress port : ports) {
+      for (InetSocketAddress port : ports()) {
         for (Map.Entry<String, String> request : REQUESTS.entrySet()) {
           assertThat(stranger.ask(port, SILENCE, request.getKey()))
               .as("port %s, request %s", port, request.getKey())
@@ -80,8 +93,8 @@ class OtherUsersIT {
 
   @Test
   void nodesAnswerOnlyTheOpenRoutesWithoutTheToken() throws IOException {
-    List<String> nodes = new ArrayList<>(CLUSTER.services(ServiceKind.MASTER));
-    nodes.addAll(CLUSTER.services(ServiceKind.WORKER));
+    List<String> nodes = new ArrayList<>(cluster.services(ServiceKind.MASTER));
+    nodes.addAll(cluster.services(ServiceKind.WORKER));
     try (OtherUserRequests stranger = new OtherUserRequests()) {
       for (URI node : nodes.stream().map(URI::create).toList()) {
         for (Route route : Route.values()) {
@@ -105,7 +118,7 @@ class OtherUsersIT {
 
   @Test
   void onlyTheOwnerCanOpenTheFolderWithTheData() throws IOException {
-    assertThat(Files.getPosixFilePermissions(CLUSTER.home().resolve("box-default")))
+    assertThat(Files.getPosixFilePermissions(cluster.dataFolder()))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 }

@@ -7,13 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks tests that do not use {@link TestCluster#shared()}. {@link ClusterOrder} runs them last,
- * because they stop the shared cluster when they start their own.
+ * Marks tests that need a cluster, and not only the embedded mode. {@link ClusterOrder} runs them
+ * last, and those of one cluster together, because the start of a cluster stops the previous one.
  */
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface OwnCluster {
+  /** The name for classes that use {@link TestCluster#sharedCluster()}. */
+  String SHARED = "shared cluster";
+
   /** The name for classes that use {@link TestCluster#sharedFull()}. */
   String SHARED_FULL = "shared full cluster";
 

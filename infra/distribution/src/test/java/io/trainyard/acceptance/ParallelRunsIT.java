@@ -11,8 +11,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Two runs that are submitted together train at the same time, one on each worker. */
+@OwnCluster(OwnCluster.SHARED)
 class ParallelRunsIT {
-  private final TestCluster cluster = TestCluster.shared();
+  private final TestCluster cluster = TestCluster.sharedCluster();
 
   @Test
   void bothWorkersTrainAtTheSameTime() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * there. {@code -Drecorded.write=VERSION} records those of this version.
  */
 @Tag("long")
+@OwnCluster(OwnCluster.SHARED)
 class RecordedModelsIT {
   private static final Path RECORDED = Path.of("src/test/resources/recorded").toAbsolutePath();
 
@@ -41,17 +43,23 @@ class RecordedModelsIT {
     new ModelRecorder(cluster, version, scratch).writeTo(RECORDED.resolve(version));
   }
 
+  static List<Arguments> versionsInEachMode() throws IOException {
+    return versions().stream()
+        .flatMap(version -> Mode.tested().stream().map(mode -> Arguments.of(version, mode)))
+        .toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("versions")
-  void givesTheRecordedAnswersEstimatesAndDatasets(String version) throws IOException {
-    importRuns(version);
+  @MethodSource("versionsInEachMode")
+  void givesTheRecordedAnswersEstimatesAndDatasets(String version, Mode mode) throws IOException {
+    importRuns(mode.shared(), version);
     List<String> lines =
         Files.readAllLines(RECORDED.resolve(version).resolve(ModelRecorder.ANSWERS));
 
     List<String> differences = new ArrayList<>();
     for (String line : lines) {
       byte[] json = line.getBytes(StandardCharsets.UTF_8);
-      differences.addAll(Json.read(json, RecordedAnswer.class).differences(cluster));
+      differences.addAll(Json.read(json, RecordedAnswer.class).differences(mode.shared()));
     }
 
     assertThat(lines).isNotEmpty();
@@ -62,7 +70,7 @@ class RecordedModelsIT {
   @ParameterizedTest
   @MethodSource("versions")
   void continuesEachRecordedRun(String version) {
-    for (String run : importRuns(version)) {
+    for (String run : importRuns(cluster, version)) {
       // An export has only the network of the model.
       String kept = cluster.getJson("/api/v1/runs/" + run).at("/hyperparameters/keep").asText();
       ShellCommand.Result continued =
@@ -74,7 +82,7 @@ class RecordedModelsIT {
     }
   }
 
-  private List<String> importRuns(String version) {
+  private static List<String> importRuns(TestCluster cluster, String version) {
     Path export = RECORDED.resolve(version).resolve(ModelRecorder.EXPORT);
     ShellCommand.Result imported = cluster.trainyard("import", export.toString(), "--json");
     assertThat(imported.exitCode()).as("%s%s", imported.out(), imported.err()).isZero();

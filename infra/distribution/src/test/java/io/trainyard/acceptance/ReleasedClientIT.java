@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @ParameterizedClass
 @EnumSource(Release.class)
 @SuppressWarnings("NullAway.Init")
+@OwnCluster(OwnCluster.SHARED)
 class ReleasedClientIT {
   private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
   private static final Map<String, String> RUN_IDS = new LinkedHashMap<>();
@@ -49,7 +50,7 @@ class ReleasedClientIT {
       Path sources = Files.createDirectory(folder.resolve(release.version));
       CLIENTS.put(release, ReleasedClient.compile(release, sources));
     }
-    cluster = TestCluster.shared();
+    cluster = TestCluster.sharedCluster();
     for (KindOfRun kind : KindOfRun.ALL) {
       Encoder needed = KindOfRun.WEIGHTS.get(kind.name());
       if (needed != null && !RealWeights.fetch(cluster, needed)) {

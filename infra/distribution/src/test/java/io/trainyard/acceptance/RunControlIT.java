@@ -25,11 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests to runs that wait in the queue while two long runs keep both workers busy. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
+@OwnCluster(OwnCluster.SHARED)
 class RunControlIT {
   /** More epochs than a worker can train while the tests run. */
   private static final int MANY_EPOCHS = 10_000;
 
-  private final TestCluster cluster = TestCluster.shared();
+  private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> active = new ArrayList<>();
   private final List<String> submitted = new ArrayList<>();
 

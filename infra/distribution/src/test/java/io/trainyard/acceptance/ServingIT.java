@@ -114,6 +114,7 @@ class ServingIT {
 
   @Test
   void aFloodGetsBusyWhileHeartbeatsArrive() {
+    cluster.wakeWorker();
     Set<String> outcomes = ConcurrentHashMap.newKeySet();
     Set<Instant> heartbeats = new HashSet<>();
 

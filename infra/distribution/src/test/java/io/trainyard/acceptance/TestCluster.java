@@ -1,6 +1,7 @@
 package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
@@ -20,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +30,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local cluster in a temporary TRAINYARD_HOME, started with {@code trainyard up}. Starting one
- * stops the previous one, because a small computer cannot run two.
+ * The embedded mode or a local cluster in a temporary TRAINYARD_HOME. Starting a cluster stops the
+ * previous one, because a small computer cannot run two. An embedded mode can idle beside it.
  */
 public final class TestCluster implements AutoCloseable {
   private static final Path ROOT = Path.of("").toAbsolutePath();
@@ -38,6 +40,7 @@ public final class TestCluster implements AutoCloseable {
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
+  private static @Nullable TestCluster sharedCluster;
   private static @Nullable TestCluster sharedFull;
 
   private final Path home;
@@ -51,12 +54,36 @@ public final class TestCluster implements AutoCloseable {
     this.settings = Map.copyOf(settings);
   }
 
-  /** The cluster for all tests that do not break it; starts it if it is not running. */
+  /** The embedded mode for all tests that do not break it; starts it if it is not running. */
   public static synchronized TestCluster shared() {
     if (shared == null || !shared.isOpen()) {
-      shared = start();
+      shared = embedded(Map.of());
     }
     return shared;
+  }
+
+  /** Starts the embedded mode in a new home, with additional environment variables. */
+  public static TestCluster embedded(Map<String, String> settings) {
+    return embedded(Path.of(System.getProperty("java.io.tmpdir")), settings);
+  }
+
+  /** Starts the embedded mode with a home in the given folder. */
+  public static TestCluster embedded(Path folder, Map<String, String> settings) {
+    Map<String, String> all = new HashMap<>(settings);
+    // The default ports stay free for a cluster.
+    all.put("TRAINYARD_PORTS", "any");
+    TestCluster embedded = new TestCluster(newHome(folder), all);
+    Runtime.getRuntime().addShutdownHook(new Thread(embedded::close, "stop the embedded mode"));
+    embedded.succeed("--cluster", "embedded", "up", "--detach");
+    return embedded;
+  }
+
+  /** The default cluster for tests of its services and workers; starts it if it is not running. */
+  public static synchronized TestCluster sharedCluster() {
+    if (sharedCluster == null || !sharedCluster.isOpen()) {
+      sharedCluster = start();
+    }
+    return sharedCluster;
   }
 
   /** The full cluster for tests that kill its processes; starts it if it is not running. */
@@ -83,16 +110,22 @@ public final class TestCluster implements AutoCloseable {
   /** Starts a cluster whose home is in the given folder. */
   public static synchronized TestCluster start(
       Path folder, Map<String, String> settings, String... flags) {
+    TestCluster cluster = stopped(folder, settings);
+    List<String> arguments = new ArrayList<>(List.of("up", "--detach"));
+    arguments.addAll(List.of(flags));
+    ShellCommand.Result up = cluster.trainyard(arguments.toArray(String[]::new));
+    assertThat(up.exitCode()).as("output of up: %s%s", up.out(), up.err()).isZero();
+    return cluster;
+  }
+
+  /** A new home in which nothing runs yet. */
+  static synchronized TestCluster stopped(Path folder, Map<String, String> settings) {
     if (running != null) {
       running.close();
     }
     TestCluster cluster = new TestCluster(newHome(folder), settings);
     running = cluster;
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop the test cluster"));
-    List<String> arguments = new ArrayList<>(List.of("up", "--detach"));
-    arguments.addAll(List.of(flags));
-    ShellCommand.Result up = cluster.trainyard(arguments.toArray(String[]::new));
-    assertThat(up.exitCode()).as("output of up: %s%s", up.out(), up.err()).isZero();
     return cluster;
   }
 
@@ -155,7 +188,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Runs the {@code trainyard} command with these arguments. */
   public ShellCommand.Result trainyard(String... arguments) {
-    if (arguments[0].equals("up")) {
+    if (List.of("up", "start", "down", "--cluster").contains(arguments[0])) {
       master = null;
     }
     List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
@@ -219,6 +252,25 @@ public final class TestCluster implements AutoCloseable {
     post("/store_mnist_dataset_to_cassandra?source=synthetic", Map.of());
   }
 
+  /** Makes sure that a worker runs for the next minute. The embedded mode starts one for a run. */
+  void wakeWorker() {
+    if (status().isEmbedded()) {
+      storeSyntheticDigits();
+      Map<String, Object> task = Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1);
+      awaitSuccess(json(post("/send_task/mlp", task)).required("runId").asText());
+    }
+  }
+
+  /** Returns the view of the run when it has succeeded. */
+  JsonNode awaitSuccess(String run) {
+    JsonNode ended =
+        await()
+            .atMost(Duration.ofMinutes(3))
+            .until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
+    assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
+    return ended;
+  }
+
   public HttpResponse<String> get(String path) {
     return send(request(path).GET());
   }
@@ -251,5 +303,14 @@ public final class TestCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Runs a command that must succeed. */
+  ShellCommand.Result succeed(String... arguments) {
+    ShellCommand.Result result = trainyard(arguments);
+    assertThat(result.exitCode())
+        .as("%s: %s%s", List.of(arguments), result.out(), result.err())
+        .isZero();
+    return result;
   }
 }

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bad line costs time but not accuracy; without any line, the verdict says what it costs. */
 @Tag("long")
-@OwnCluster
 class UnreliableHubIT {
   private static final String TOKEN = "hf_OnlyForTheHub";
 
@@ -31,7 +30,7 @@ class UnreliableHubIT {
     byte[] weights = RealWeights.download(Encoder.DINOV2_SMALL.files().get(0), folder);
     try (UnreliableHub hub = new UnreliableHub(weights);
         TestCluster cluster =
-            TestCluster.start(Map.of("HF_ENDPOINT", hub.address(), "HF_TOKEN", TOKEN))) {
+            TestCluster.embedded(Map.of("HF_ENDPOINT", hub.address(), "HF_TOKEN", TOKEN))) {
       Result waited = cluster.trainyard("train", photos.toString());
 
       assertThat(waited.exitCode()).as("%s%s", waited.out(), waited.err()).isZero();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.TestCluster;
 import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * cluster that trains, with the configuration of the containers. Exporters serve recorded samples.
  */
 @Tag("long")
+@OwnCluster(OwnCluster.SHARED)
 class MonitoringIT {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String RANGE = "20s";
@@ -38,7 +40,7 @@ class MonitoringIT {
   @BeforeAll
   static void startPrometheusAndARun() throws IOException {
     Path program = OptionalTool.orSkip("prometheus", "prometheus");
-    cluster = TestCluster.shared();
+    cluster = TestCluster.sharedCluster();
     exporters = new FakeExporters();
     prometheus = RealPrometheus.start(program, folder, config());
     await().atMost(LIMIT).until(prometheus::isReady);
