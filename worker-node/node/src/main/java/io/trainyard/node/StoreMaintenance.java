@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 final class StoreMaintenance implements AutoCloseable {
   private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(2);
 
-  /** Late enough not to slow down the start of the node. */
+  /** After the start of the node, and before the end of one that lives only for a short visit. */
+  private static final Duration EARLY_DELAY = Duration.ofSeconds(20);
+
+  /** By then, all replicas of a cluster that has just started are up. */
   private static final Duration FIRST_COLLECTION_DELAY = Duration.ofMinutes(5);
 
   private static final Duration COLLECTION_INTERVAL = Duration.ofHours(1);
@@ -51,13 +54,15 @@ final class StoreMaintenance implements AutoCloseable {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
     repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);
+    var unused =
+        thread.schedule(
+            new CoalescingTask(thread, collector::tick)::runNow,
+            EARLY_DELAY.toMillis(),
+            TimeUnit.MILLISECONDS);
     repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
-    repeat(
-        DROPPED_CHECKPOINTS_INTERVAL,
-        DROPPED_CHECKPOINTS_INTERVAL,
-        collector::tickDroppedCheckpoints);
-    repeat(TOPIC_RETENTION_INTERVAL, TOPIC_RETENTION_INTERVAL, topicRetention);
-    repeat(UPLOAD_EXPIRY_INTERVAL, UPLOAD_EXPIRY_INTERVAL, expireUploads);
+    repeat(EARLY_DELAY, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
+    repeat(EARLY_DELAY, TOPIC_RETENTION_INTERVAL, topicRetention);
+    repeat(EARLY_DELAY, UPLOAD_EXPIRY_INTERVAL, expireUploads);
   }
 
   private void repeat(Duration first, Duration pause, Runnable task) {

@@ -70,7 +70,9 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   @Override
   public void help(UnaryOperator<Optional<RunToHelp>> choice) {
-    help.choose(choice);
+    if (resources.exchange().reachesOthers()) {
+      help.choose(choice);
+    }
   }
 
   @Override

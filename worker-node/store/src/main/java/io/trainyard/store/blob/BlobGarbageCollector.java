@@ -83,7 +83,7 @@ public final class BlobGarbageCollector {
 
   private void collectAll() {
     Instant now = clock.instant();
-    boolean scan = runs++ % PARTS_SCAN_EVERY == 0;
+    boolean scan = runs % PARTS_SCAN_EVERY == 0;
     List<String> withParts = scan ? bytes.ids() : List.of();
     List<String> withEmbeddings = scan ? embeddings.chunkIds() : List.of();
     List<TimestampedBlobRecord> blobs = records.allWithQuorum();
@@ -93,6 +93,8 @@ public final class BlobGarbageCollector {
     deletePartsWithoutRecord(withParts, recorded, now);
     // A worker can finish a job just after its chunk was deleted.
     withEmbeddings.stream().filter(id -> !recorded.contains(id)).forEach(embeddings::delete);
+    // Last, so that a scan that was postponed is made up for.
+    runs++;
     if (!plan.mark().isEmpty() || !plan.delete().isEmpty()) {
       log.atInfo()
           .addKeyValue("blobs", blobs.size())

@@ -45,25 +45,33 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
   /** Throws an IOException only if the content does. */
   void write(String id, BlobContent content) throws IOException {
     Path unfinished = attempt(() -> Files.createTempFile(directory(UNFINISHED), id, ""));
-    try {
-      // Not a channel, which an interrupt would close.
-      try (FileOutputStream file = attempt(() -> new FileOutputStream(unfinished.toFile()))) {
-        OutputStream out = new BufferedOutputStream(reportingFailures(file), BUFFER_BYTES);
-        content.writeTo(out);
-        out.flush();
-        var unused = attempt(() -> publish(file, unfinished, id));
-      }
+    // Not a channel, which an interrupt would close.
+    FileOutputStream file = attempt(() -> new FileOutputStream(unfinished.toFile()));
+    try (OutputStream out = new BufferedOutputStream(reportingFailures(file), BUFFER_BYTES)) {
+      content.writeTo(out);
+      out.flush();
+      var unused = attempt(() -> publish(file, unfinished, id));
     } finally {
-      Files.deleteIfExists(unfinished);
+      delete(unfinished);
     }
   }
 
+  /** Tells a failure of the disk from one of the content. */
   private OutputStream reportingFailures(OutputStream file) {
     return new FilterOutputStream(file) {
       @Override
       public void write(byte[] bytes, int offset, int length) {
         try {
           out.write(bytes, offset, length);
+        } catch (IOException e) {
+          throw database.failure(e);
+        }
+      }
+
+      @Override
+      public void close() {
+        try {
+          out.close();
         } catch (IOException e) {
           throw database.failure(e);
         }

@@ -104,7 +104,8 @@ final class Database implements AutoCloseable {
         writer.script("COMMIT");
         lastWriteFailure = Optional.empty();
         return result;
-      } catch (SQLException | IOException | RuntimeException e) {
+      } catch (SQLException | IOException | RuntimeException | Error e) {
+        // An open transaction would keep all processes from writing.
         rollBack(e);
         throw e;
       }
@@ -120,7 +121,7 @@ final class Database implements AutoCloseable {
     return lastWriteFailure;
   }
 
-  private void rollBack(Exception cause) {
+  private void rollBack(Throwable cause) {
     try {
       writer.script("ROLLBACK");
     } catch (SQLException e) {
@@ -131,12 +132,25 @@ final class Database implements AutoCloseable {
 
   /** Gives some of the space of deleted rows back to the file system; false if none is left. */
   boolean shrink() {
-    return write(
-        Durability.LATER,
-        sql -> {
-          sql.script("PRAGMA incremental_vacuum(1000)");
-          return sql.number("PRAGMA freelist_count") > 0;
-        });
+    if (freePages() == 0) {
+      return false;
+    }
+    change(Durability.LATER, sql -> sql.script("PRAGMA incremental_vacuum(1000)"));
+    checkpoint();
+    return freePages() > 0;
+  }
+
+  private long freePages() {
+    return read(sql -> sql.number("PRAGMA freelist_count"));
+  }
+
+  /** Only this shortens the file, and SQLite does it by itself only after many writes. */
+  private synchronized void checkpoint() {
+    try {
+      var unused = writer.number("PRAGMA wal_checkpoint(PASSIVE)");
+    } catch (SQLException e) {
+      throw failure(e);
+    }
   }
 
   TrainyardException failure(Exception cause) {

@@ -43,17 +43,14 @@ record RecordTable(Database database) {
   }
 
   void restore(List<LogRecord> records) {
-    var unused =
-        write(
-            Durability.LATER,
-            sql -> {
-              for (LogRecord record : records) {
-                if (insert(sql, record.content(), record.timestamp()) != record.offset()) {
-                  throw new LogException(record.partition() + " has other records", null);
-                }
-              }
-              return true;
-            });
+    change(
+        sql -> {
+          for (LogRecord record : records) {
+            if (insert(sql, record.content(), record.timestamp()) != record.offset()) {
+              throw new LogException(record.partition() + " has other records", null);
+            }
+          }
+        });
   }
 
   private static long insert(Sql sql, NewRecord record, long at) throws SQLException {
@@ -134,17 +131,15 @@ record RecordTable(Database database) {
   /** Deletes the records before an offset. The next record gets at least that offset. */
   void skipTo(Partition partition, long offset) {
     Object[] values = {partition.topic().name(), partition.number(), offset};
-    var unused =
-        write(
-            Durability.LATER,
-            sql -> {
-              sql.update(
-                  "INSERT INTO partitions VALUES (?1, ?2, ?3, ?3) ON CONFLICT DO UPDATE"
-                      + " SET first_offset = max(first_offset, ?3), end_offset = max(end_offset, ?3)",
-                  values);
-              return sql.update(
-                  "DELETE FROM records WHERE topic = ? AND part = ? AND record_offset < ?", values);
-            });
+    change(
+        sql -> {
+          sql.update(
+              "INSERT INTO partitions VALUES (?1, ?2, ?3, ?3) ON CONFLICT DO UPDATE"
+                  + " SET first_offset = max(first_offset, ?3), end_offset = max(end_offset, ?3)",
+              values);
+          sql.update(
+              "DELETE FROM records WHERE topic = ? AND part = ? AND record_offset < ?", values);
+        });
   }
 
   Map<Partition, Long> bookmarks(String group) {
@@ -155,14 +150,31 @@ record RecordTable(Database database) {
   }
 
   void saveBookmarks(String group, Map<Partition, Long> offsets) {
-    offsets.forEach(
-        (partition, offset) ->
-            update(
+    change(
+        sql -> {
+          for (Map.Entry<Partition, Long> next : offsets.entrySet()) {
+            Partition of = next.getKey();
+            sql.update(
                 "REPLACE INTO bookmarks VALUES (?, ?, ?, ?)",
                 group,
-                partition.topic().name(),
-                partition.number(),
-                offset));
+                of.topic().name(),
+                of.number(),
+                next.getValue());
+          }
+        });
+  }
+
+  /** The number of task readers among the senders of the latest heartbeats after a time. */
+  int countTaskReadersSince(long time) {
+    return Math.toIntExact(
+        read(
+            sql ->
+                sql.number(
+                    "SELECT count(*) FROM task_readers WHERE worker IN (SELECT key FROM"
+                        + " (SELECT key, at FROM records WHERE topic = ? AND part = 0"
+                        + " ORDER BY record_offset DESC LIMIT 500) WHERE at > ?)",
+                    Topics.HEARTBEATS.name(),
+                    time)));
   }
 
   /** Each worker id keeps one partition of the tasks; after the last one, they are used again. */
@@ -187,8 +199,12 @@ record RecordTable(Database database) {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private void update(String statement, Object... values) {
-    var unused = write(Durability.LATER, sql -> sql.update(statement, values));
+  private void change(Database.Change change) {
+    try {
+      database.change(Durability.LATER, change);
+    } catch (TrainyardException e) {
+      throw new LogException(e.getMessage(), e);
+    }
   }
 
   private <T> T read(Database.Query<T> query) {

@@ -88,16 +88,33 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   @Override
   public void forEachLine(String runId, Consumer<String> action) {
-    var unused =
-        database.read(
-            sql ->
-                sql.query(
-                    LINES,
-                    row -> {
-                      action.accept(row.getString(1));
-                      return true;
-                    },
-                    runId));
+    Line last = new Line(Integer.MAX_VALUE, Long.MAX_VALUE, "", 0, "");
+    for (List<Line> page = after(runId, last); !page.isEmpty(); page = after(runId, last)) {
+      page.forEach(line -> action.accept(line.text));
+      last = page.get(page.size() - 1);
+    }
+  }
+
+  private record Line(int attempt, long sequence, String node, long at, String text) {}
+
+  /** In pages, because SQLite cannot reuse its write-ahead log while a query is open. */
+  private List<Line> after(String runId, Line last) {
+    return database.read(
+        sql ->
+            sql.query(
+                "SELECT attempt, sequence, node_id, at, line FROM run_logs"
+                    + " WHERE run_id = ?1 AND (attempt, sequence) <= (?2, ?3)"
+                    + " AND ((attempt, sequence) < (?2, ?3) OR (node_id, at) > (?4, ?5))"
+                    + NEWEST_FIRST
+                    + " LIMIT 1000",
+                r ->
+                    new Line(
+                        r.getInt(1), r.getLong(2), r.getString(3), r.getLong(4), r.getString(5)),
+                runId,
+                last.attempt,
+                last.sequence,
+                last.node,
+                last.at));
   }
 
   @Override

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class SqliteLog implements RecordLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SqliteLog.class);
 
+  /** A worker counts as a reader of tasks for this long after its last heartbeat. */
+  private static final Duration MEMBERSHIP = Duration.ofSeconds(10);
+
   private final RecordTable table;
   private final LogWatcher watcher;
   private final InstantSource clock;
@@ -109,7 +112,12 @@ final class SqliteLog implements RecordLog, AutoCloseable {
 
   @Override
   public CompletableFuture<Void> saveBookmarks(String group, Map<Partition, Long> offsets) {
-    return ask(() -> offsets).thenAcceptAsync(all -> table.saveBookmarks(group, all), requests);
+    return CompletableFuture.allOf(
+        ask(
+            () -> {
+              table.saveBookmarks(group, offsets);
+              return offsets;
+            }));
   }
 
   private <T> CompletableFuture<T> ask(Supplier<T> request) {
@@ -131,14 +139,25 @@ final class SqliteLog implements RecordLog, AutoCloseable {
         Stream.of(Topics.values())
             .map(topic -> new KafkaStatus.Topic(topic.topicName(), topic.partitions(), 1, 0))
             .toList();
+    String why = "The embedded mode runs no Kafka; SQLite keeps these topics.";
     try {
-      watcher.refresh();
+      return new KafkaStatus(Health.State.UP, List.of(), null, topics, 0, taskLag(), why);
     } catch (LogException e) {
       return new KafkaStatus(
           Health.State.DOWN, List.of(), null, List.of(), 0, null, e.getMessage());
     }
-    String why = "The embedded mode runs no Kafka; SQLite keeps these topics.";
-    return new KafkaStatus(Health.State.UP, List.of(), null, topics, 0, null, why);
+  }
+
+  private KafkaStatus.GroupLag taskLag() {
+    Map<Partition, Long> read = table.bookmarks(Topics.WORKER_GROUP);
+    watcher.refresh();
+    long waiting = 0;
+    for (Partition tasks : Partition.allOf(Topics.TASKS)) {
+      RecordTable.Range range = watcher.range(tasks);
+      waiting += range.end() - Math.max(range.first(), read.getOrDefault(tasks, 0L));
+    }
+    int members = table.countTaskReadersSince(clock.millis() - MEMBERSHIP.toMillis());
+    return new KafkaStatus.GroupLag(Topics.WORKER_GROUP, members, waiting);
   }
 
   @Override
@@ -167,7 +186,8 @@ final class SqliteLog implements RecordLog, AutoCloseable {
 
   @Override
   public void close() {
-    requests.shutdownNow();
+    // Requests that still wait fail with the closed database; dropped ones would never end.
+    requests.shutdown();
     watcher.close();
   }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** Reads the log's table, and sends no query while its partitions have nothing new. */
 final class SqliteLogReader implements LogReader {
   private static final Logger LOG = LoggerFactory.getLogger(SqliteLogReader.class);
+  private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
 
   private final RecordTable table;
   private final LogWatcher watcher;
@@ -94,7 +96,7 @@ final class SqliteLogReader implements LogReader {
         if (wokenUp.getAndSet(false)) {
           throw new LogException.Interrupted(null);
         }
-        List<LogRecord> records = readNew();
+        List<LogRecord> records = ask(this::readNew);
         if (!records.isEmpty()
             || !changes.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           return records;
@@ -165,8 +167,28 @@ final class SqliteLogReader implements LogReader {
   }
 
   private Map<Partition, Long> offsets(Collection<Partition> all, Function<Range, Long> offset) {
-    watcher.refresh();
-    return all.stream().collect(Collectors.toMap(p -> p, p -> offset.apply(watcher.range(p))));
+    return ask(
+        () -> {
+          watcher.refresh();
+          return all.stream()
+              .collect(Collectors.toMap(p -> p, p -> offset.apply(watcher.range(p))));
+        });
+  }
+
+  /** Fails as slowly as Kafka does: callers log the failure, and try again at once. */
+  private <T> T ask(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (LogException.OffsetGone e) {
+      throw e;
+    } catch (LogException e) {
+      try {
+        Thread.sleep(FAILURE_DELAY.toMillis());
+      } catch (InterruptedException interrupt) {
+        Thread.currentThread().interrupt();
+      }
+      throw e;
+    }
   }
 
   @Override

@@ -10,11 +10,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the waiting records in one transaction, on its own thread. If that fails, for example on
@@ -35,6 +36,8 @@ final class SqliteLogWriter implements LogWriter {
 
   // Guarded by this.
   private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long decided;
+  private @Nullable ScheduledFuture<?> nextWrite;
   private boolean closed;
 
   private record Waiting(NewRecord record, long deadline, CompletableFuture<Long> offset) {}
@@ -71,39 +74,49 @@ final class SqliteLogWriter implements LogWriter {
     return waiting.getLast().offset;
   }
 
+  /** Keeps one write planned, so that flushes do not multiply the retries. */
   private synchronized void writeAfter(Duration delay) {
-    if (!closed) {
-      var unused = thread.schedule(this::write, delay.toNanos(), TimeUnit.NANOSECONDS);
+    if (closed
+        || (nextWrite != null && nextWrite.getDelay(TimeUnit.NANOSECONDS) <= delay.toNanos())) {
+      return;
     }
+    if (nextWrite != null) {
+      nextWrite.cancel(false);
+    }
+    nextWrite = thread.schedule(this::write, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
+  /** Removes the records last, so that a flush also waits for what follows from their futures. */
   private void write() {
-    List<Waiting> batch = oldest();
+    List<Waiting> batch = startBatch();
     if (batch.isEmpty()) {
       return;
     }
     try {
       List<Long> offsets = log.apply(batch.stream().map(Waiting::record).toList());
-      remove(batch.size(), batch.size() == MAX_BATCH ? Duration.ZERO : linger);
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).offset.complete(offsets.get(i));
       }
+      remove(batch.size(), batch.size() == MAX_BATCH ? Duration.ZERO : linger);
     } catch (RuntimeException e) {
       long now = System.nanoTime();
       List<Waiting> expired = batch.stream().takeWhile(one -> now - one.deadline >= 0).toList();
-      remove(expired.size(), RETRY_DELAY);
       expired.forEach(one -> one.offset.completeExceptionally(e));
+      remove(expired.size(), expired.size() == MAX_BATCH ? Duration.ZERO : RETRY_DELAY);
     }
   }
 
-  private synchronized List<Waiting> oldest() {
+  private synchronized List<Waiting> startBatch() {
+    nextWrite = null;
     return waiting.stream().limit(MAX_BATCH).toList();
   }
 
-  private synchronized void remove(int decided, Duration delayOfTheRest) {
-    for (int i = 0; i < decided; i++) {
+  private synchronized void remove(int count, Duration delayOfTheRest) {
+    for (int i = 0; i < count; i++) {
       waiting.poll();
     }
+    decided += count;
+    notifyAll();
     if (!waiting.isEmpty()) {
       writeAfter(delayOfTheRest);
     }
@@ -114,17 +127,14 @@ final class SqliteLogWriter implements LogWriter {
     awaitEarlier(deliveryTimeout);
   }
 
-  private void awaitEarlier(Duration timeout) {
-    CountDownLatch decided = new CountDownLatch(1);
-    synchronized (this) {
-      if (waiting.isEmpty()) {
-        return;
-      }
-      var unused = waiting.getLast().offset.whenComplete((at, failure) -> decided.countDown());
-      writeAfter(Duration.ZERO);
-    }
+  private synchronized void awaitEarlier(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    long wanted = decided + waiting.size();
+    writeAfter(Duration.ZERO);
     try {
-      var unused = decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      while (decided < wanted && !closed && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -138,6 +148,7 @@ final class SqliteLogWriter implements LogWriter {
       closed = true;
       left = List.copyOf(waiting);
       waiting.clear();
+      notifyAll();
     }
     thread.shutdownNow();
     left.forEach(one -> one.offset.completeExceptionally(new LogException("closed", null)));

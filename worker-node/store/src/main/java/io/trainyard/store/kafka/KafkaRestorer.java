@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -23,8 +24,10 @@ import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores records in Kafka. Meanwhile the topics take the timestamps of the producer, and delete
@@ -33,8 +36,11 @@ import org.apache.kafka.common.config.ConfigResource;
 final class KafkaRestorer implements LogRestorer {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int FILLERS_PER_FLUSH = 50_000;
-  private static final String TIMESTAMP_TYPE = "message.timestamp.type";
-  private static final String FUTURE_LIMIT = "message.timestamp.after.max.ms";
+  private static final Map<String, String> RESTORING =
+      Map.of(
+          "message.timestamp.type", "CreateTime",
+          "message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE),
+          "retention.ms", "-1");
 
   private final Map<Partition, Long> ends = new HashMap<>();
   private final Admin admin;
@@ -43,15 +49,13 @@ final class KafkaRestorer implements LogRestorer {
   KafkaRestorer(KafkaClients clients) {
     this.admin = clients.admin("restore");
     this.writer = new KafkaLogWriter(clients.producer("restore", TIMEOUT, Duration.ofMillis(20)));
-    configure(
-        topic ->
-            Map.of(
-                TIMESTAMP_TYPE,
-                "CreateTime",
-                "retention.ms",
-                "-1",
-                FUTURE_LIMIT,
-                "" + Long.MAX_VALUE));
+    try {
+      configure(topic -> RESTORING);
+    } catch (LogException e) {
+      writer.close(Duration.ZERO);
+      admin.close(Duration.ZERO);
+      throw e;
+    }
   }
 
   /** Kafka cannot skip offsets, so this appends empty records and deletes them. */
@@ -93,28 +97,29 @@ final class KafkaRestorer implements LogRestorer {
   public void close() {
     try (admin) {
       writer.close(TIMEOUT);
-      configure(
-          topic ->
-              Map.of(
-                  TIMESTAMP_TYPE,
-                  "LogAppendTime",
-                  "retention.ms",
-                  Long.toString(topic.retention().toMillis())));
+      configure(TopicSetup::settingsOf);
     }
   }
 
-  /** Returns when every broker has the settings: each learns of them a moment later. */
+  /**
+   * Gives each setting in {@link #RESTORING} its value here, or else the broker's. Returns when
+   * every broker has them: each learns of them a moment later.
+   */
   private void configure(Function<Topics, Map<String, String>> settings) {
     for (Topics topic : List.of(Topics.JOURNAL, Topics.METRICS, Topics.LOGS)) {
       ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName());
       Map<String, String> wanted = settings.apply(topic);
       List<AlterConfigOp> changes =
-          wanted.entrySet().stream()
-              .map(e -> TopicRetention.set(e.getKey(), e.getValue()))
-              .toList();
+          RESTORING.keySet().stream().map(name -> change(name, wanted.get(name))).toList();
       retrying(() -> admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get());
       retrying(() -> requireOnAllBrokers(resource, wanted));
     }
+  }
+
+  private static AlterConfigOp change(String name, @Nullable String value) {
+    return value == null
+        ? new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE)
+        : TopicRetention.set(name, value);
   }
 
   /** Kafka's client asks any broker, so several answers in a row stand in for all. */
@@ -123,11 +128,15 @@ final class KafkaRestorer implements LogRestorer {
     int brokers = admin.describeCluster().nodes().get().size();
     for (int i = 0; i < 3 * brokers; i++) {
       Config found = TopicSetup.get(admin.describeConfigs(List.of(topic)).values().get(topic));
-      if (!wanted.entrySet().stream()
-          .allMatch(e -> e.getValue().equals(found.get(e.getKey()).value()))) {
+      if (!RESTORING.keySet().stream()
+          .allMatch(name -> Objects.equals(wanted.get(name), ownValue(found.get(name))))) {
         throw new TimeoutException(topic.name() + " has its old settings");
       }
     }
+  }
+
+  private static @Nullable String ownValue(ConfigEntry entry) {
+    return entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG ? entry.value() : null;
   }
 
   private static void retrying(CheckedRunnable request) {

@@ -155,8 +155,14 @@ public final class TopicSetup {
 
   private static NewTopic newTopic(Topics topic, int brokers) {
     int copies = Math.min(MAX_REPLICAS, brokers);
-    Map<String, String> settings = new HashMap<>();
+    Map<String, String> settings = new HashMap<>(settingsOf(topic));
     settings.put("min.insync.replicas", copies == MAX_REPLICAS ? "2" : "1");
+    return new NewTopic(topic.topicName(), topic.partitions(), (short) copies).configs(settings);
+  }
+
+  /** The settings of a new topic that do not depend on the number of brokers. */
+  static Map<String, String> settingsOf(Topics topic) {
+    Map<String, String> settings = new HashMap<>();
     settings.put("message.timestamp.type", "LogAppendTime");
     settings.put("unclean.leader.election.enable", "false");
     settings.putAll(TopicRetention.settingsOf(topic));
@@ -166,7 +172,7 @@ public final class TopicSetup {
     if (topic.flushed()) {
       settings.put("flush.messages", "1");
     }
-    return new NewTopic(topic.topicName(), topic.partitions(), (short) copies).configs(settings);
+    return settings;
   }
 
   private static void check(Map<String, TopicDescription> found) {

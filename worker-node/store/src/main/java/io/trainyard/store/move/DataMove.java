@@ -5,8 +5,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.log.LogRestorer;
-import io.trainyard.store.log.Partition;
 import io.trainyard.store.move.MoveListener.Stage;
+import io.trainyard.store.table.TokenStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,7 +43,13 @@ public final class DataMove {
   }
 
   private void requireEmptyTarget() {
-    if (to.log().endOffset(Partition.JOURNAL).join() > 0 || !to.blobs().all().isEmpty()) {
+    TokenStore.Content tokens = to.tokens().read();
+    if (PartitionPiece.MOVED.stream().anyMatch(p -> LogRetry.await(() -> to.log().endOffset(p)) > 0)
+        || !to.blobs().all().isEmpty()
+        || !to.datasets().allWithQuorum().isEmpty()
+        || !to.history().runIds().isEmpty()
+        || !tokens.valid().isEmpty()
+        || !tokens.revoked().isEmpty()) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The target of the move has data already.");
     }
   }

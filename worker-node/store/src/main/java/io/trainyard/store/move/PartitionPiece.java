@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  * while they are read; the copy then begins after them, too.
  */
 final class PartitionPiece implements Piece {
+  /** Tasks and heartbeats stay behind: they mean nothing to the nodes that start next. */
+  static final List<Partition> MOVED = Partition.allOf(Topics.JOURNAL, Topics.METRICS, Topics.LOGS);
+
   private static final int USUAL_RECORD_BYTES = 300;
   private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -31,21 +34,23 @@ final class PartitionPiece implements Piece {
   private PartitionPiece(Partition partition, LogReader source, LogRestorer restorer) {
     this.partition = partition;
     this.first = firstOffset(source);
-    this.end = source.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
+    this.end = endOffset(source);
     this.restorer = restorer;
   }
 
-  /** Tasks and heartbeats stay behind: they mean nothing to the nodes that start next. */
   static List<PartitionPiece> allOf(RecordLog source, LogRestorer restorer) {
-    List<Partition> all = Partition.allOf(Topics.JOURNAL, Topics.METRICS, Topics.LOGS);
     try (LogReader reader = source.reader("move", Reading.CATCH_UP)) {
-      reader.assign(all);
-      return all.stream().map(one -> new PartitionPiece(one, reader, restorer)).toList();
+      reader.assign(MOVED);
+      return MOVED.stream().map(one -> new PartitionPiece(one, reader, restorer)).toList();
     }
   }
 
   private long firstOffset(LogReader reader) {
-    return reader.firstOffsets(List.of(partition)).getOrDefault(partition, 0L);
+    return LogRetry.call(() -> reader.firstOffsets(List.of(partition))).getOrDefault(partition, 0L);
+  }
+
+  private long endOffset(LogReader reader) {
+    return LogRetry.call(() -> reader.endOffsets(List.of(partition))).getOrDefault(partition, 0L);
   }
 
   @Override
@@ -101,9 +106,10 @@ final class PartitionPiece implements Piece {
   }
 
   private void read(LogReader reader, Fingerprint fingerprint, Consumer<List<LogRecord>> action) {
-    fingerprint.add(reader.endOffsets(List.of(partition)));
+    long found = endOffset(reader);
+    fingerprint.add(found);
     reader.seek(partition, first);
-    while (reader.position(partition) < end) {
+    while (reader.position(partition) < Math.min(found, end)) {
       List<LogRecord> records = reader.poll(SILENCE_TIMEOUT);
       if (records.isEmpty()) {
         throw new LogException(partition + " gives no more records", null);

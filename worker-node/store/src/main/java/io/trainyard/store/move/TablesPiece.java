@@ -1,7 +1,5 @@
 package io.trainyard.store.move;
 
-import dev.failsafe.Failsafe;
-import dev.failsafe.RetryPolicy;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.store.Stores;
@@ -9,13 +7,9 @@ import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import io.trainyard.store.table.DatasetTable.DatasetRow;
 import io.trainyard.store.table.TokenStore;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 
 /** The small tables: datasets, predict tokens and bookmarks. */
 final class TablesPiece implements Piece {
@@ -25,7 +19,7 @@ final class TablesPiece implements Piece {
 
   @Override
   public String name() {
-    return "the datasets and tokens";
+    return "the datasets, tokens and bookmarks";
   }
 
   @Override
@@ -43,9 +37,9 @@ final class TablesPiece implements Piece {
     tokens.valid().forEach(to.tokens()::add);
     tokens.revoked().forEach(to.tokens()::revoke);
     for (String group : GROUPS) {
-      Map<Partition, Long> bookmarks = patiently(() -> from.log().bookmarks(group));
+      Map<Partition, Long> bookmarks = LogRetry.await(() -> from.log().bookmarks(group));
       if (!bookmarks.isEmpty()) {
-        var unused = patiently(() -> to.log().saveBookmarks(group, bookmarks));
+        var unused = LogRetry.await(() -> to.log().saveBookmarks(group, bookmarks));
       }
     }
   }
@@ -59,20 +53,8 @@ final class TablesPiece implements Piece {
     tokens.valid().forEach(fingerprint::add);
     tokens.revoked().forEach(fingerprint::add);
     for (String group : GROUPS) {
-      patiently(() -> stores.log().bookmarks(group))
+      LogRetry.await(() -> stores.log().bookmarks(group))
           .forEach((partition, offset) -> fingerprint.add(group, partition, offset));
     }
-  }
-
-  /** Kafka needs some seconds for its groups after a start. */
-  private static <T> T patiently(Supplier<CompletableFuture<T>> request) {
-    return Failsafe.with(
-            RetryPolicy.<T>builder()
-                .handle(CompletionException.class)
-                .withMaxAttempts(-1)
-                .withMaxDuration(Duration.ofMinutes(2))
-                .withDelay(Duration.ofMillis(500))
-                .build())
-        .get(() -> request.get().join());
   }
 }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Rows of the dataset table for tests. */
-final class DatasetRowFixture {
+public final class DatasetRowFixture {
   private DatasetRowFixture() {}
 
   /** A dataset that was stored while a node was down. */
-  static DatasetTable.DatasetRow underReplicated(String id, String name) {
+  public static DatasetTable.DatasetRow underReplicated(String id, String name) {
     DatasetView view =
         new DatasetView(
             id,

@@ -1,12 +1,18 @@
 package io.trainyard.store.kafka;
 
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.contract.topic.Topics;
 import io.trainyard.localcluster.ServicesForTests;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** A real Kafka broker for tests, with all topics. */
@@ -16,7 +22,8 @@ public final class KafkaTestBroker implements AutoCloseable {
 
   private final ServicesForTests services;
   private final KafkaClients clients;
-  private final KafkaLog log;
+  private KafkaLog log;
+  private boolean used;
 
   private KafkaTestBroker(ServicesForTests services) throws IOException {
     this.services = services;
@@ -30,10 +37,35 @@ public final class KafkaTestBroker implements AutoCloseable {
     return new KafkaTestBroker(ServicesForTests.start(home, new Topology("kafka", 1, 0, 0, 0)));
   }
 
-  void setUpTopics() {
-    try (Admin admin = clients.admin("setup")) {
-      new TopicSetup(admin, 1, Optional.empty()).ensure(SETUP_LIMIT);
+  /** Makes all topics new, without records and bookmarks. Starts the broker if it was stopped. */
+  public KafkaTestBroker reset() {
+    if (used) {
+      log.close();
+      services.startService(BROKER);
+      try (Admin admin = clients.admin("reset")) {
+        await()
+            .atMost(SETUP_LIMIT.multipliedBy(3))
+            .ignoreExceptions()
+            .until(() -> hasDeletedAll(admin));
+      }
+      log = KafkaLog.open(clients, Optional.empty(), SETUP_LIMIT);
     }
+    used = true;
+    await().atMost(SETUP_LIMIT).ignoreExceptions().until(this::isEmpty);
+    return this;
+  }
+
+  private static boolean hasDeletedAll(Admin admin) throws Exception {
+    Set<String> topics = admin.listTopics().names().get();
+    admin.deleteTopics(topics).all().get();
+    return topics.isEmpty();
+  }
+
+  /** Also waits for the leaders, and for the topic in which Kafka keeps the bookmarks. */
+  private boolean isEmpty() {
+    return Stream.of(RecordLog.HISTORY_GROUP, RecordLog.WORKER_START_GROUP, Topics.WORKER_GROUP)
+            .allMatch(group -> log.bookmarks(group).join().isEmpty())
+        && Partition.allOf(Topics.values()).stream().allMatch(p -> log.endOffset(p).join() == 0);
   }
 
   public RecordLog log() {
@@ -49,7 +81,7 @@ public final class KafkaTestBroker implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Exception {
+  public void close() throws IOException {
     log.close();
     services.close();
   }

@@ -1,13 +1,17 @@
 package io.trainyard.store.testing;
 
+import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.cassandra.CassandraBlobs;
 import io.trainyard.store.cassandra.CassandraEmbeddings;
 import io.trainyard.store.cassandra.CassandraSession;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 
 /** Changes Cassandra's tables directly. */
 public final class CassandraTables {
@@ -26,6 +30,27 @@ public final class CassandraTables {
     for (String table : tables) {
       execute(session, "TRUNCATE trainyard." + table);
     }
+  }
+
+  /**
+   * Flips a bit in a part of a blob.
+   *
+   * @param forge whether the part's checksum is made to fit
+   */
+  public static void flip(CassandraSession session, String id, int part, boolean forge) {
+    String select = "SELECT bytes, crc32c FROM trainyard.blob_parts WHERE blob_id = ? AND part = ?";
+    Row row = Objects.requireNonNull(session.driver().execute(select, id, part).one());
+    byte[] bytes = Checksums.toArray(Objects.requireNonNull(row.getByteBuffer("bytes")));
+    bytes[bytes.length / 2] ^= 1;
+    ByteBuffer damaged = ByteBuffer.wrap(bytes);
+    session
+        .driver()
+        .execute(
+            "INSERT INTO trainyard.blob_parts (blob_id, part, bytes, crc32c) VALUES (?, ?, ?, ?)",
+            id,
+            part,
+            damaged,
+            forge ? Checksums.crc32c(damaged) : row.getInt("crc32c"));
   }
 
   public static BlobStore blobs(CassandraSession session, Clock clock, MeterRegistry meters) {

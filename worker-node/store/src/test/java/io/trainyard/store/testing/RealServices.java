@@ -13,6 +13,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.store.cassandra.CassandraLogin;
 import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.cassandra.CassandraSettings;
+import io.trainyard.store.kafka.KafkaTestBroker;
 import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.redis.RedisSettings;
 import java.io.IOException;
@@ -23,18 +24,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
-/** A real Cassandra node and a real Redis server, shared by all tests. */
+/**
+ * A real Redis server, Cassandra node and Kafka broker, shared by all tests of a module. The last
+ * two start when a test first needs them. For one thread.
+ */
 public final class RealServices implements AutoCloseable {
   private static final String REDIS = "redis";
 
   private final Path home;
   private final ServicesForTests services;
   private final ServiceLogin login;
+  private @Nullable ServicesForTests cassandra;
+  private @Nullable KafkaTestBroker kafka;
 
   /** Tests empty and inspect Redis, which the user of the nodes must not. */
   private final ServiceLogin inspector = new ServiceLogin("tests", UUID.randomUUID().toString());
@@ -46,7 +54,7 @@ public final class RealServices implements AutoCloseable {
     Files.writeString(
         new LocalClusterFolder(folder).redisUsersFile(),
         "user %s on >%s ~* +@all\n".formatted(inspector.user(), inspector.password()));
-    services = ServicesForTests.start(home, new Topology("data", 0, 1, 0, 0));
+    services = ServicesForTests.start(home, new Topology("data", 0, 0, 0, 0));
     login = services.login();
   }
 
@@ -58,8 +66,34 @@ public final class RealServices implements AutoCloseable {
     return session;
   }
 
+  private ServicesForTests cassandraNode() {
+    if (cassandra == null) {
+      Topology one = new Topology("cassandra", 0, 1, 0, 0);
+      cassandra =
+          unchecked(() -> ServicesForTests.start(Files.createTempDirectory(home, "c"), one));
+    }
+    return cassandra;
+  }
+
+  /** With whatever earlier tests have left; see {@link KafkaTestBroker#reset}. */
+  public KafkaTestBroker kafka() {
+    if (kafka == null) {
+      kafka = unchecked(() -> KafkaTestBroker.start(Files.createTempDirectory(home, "k")));
+    }
+    return kafka;
+  }
+
+  static <T> T unchecked(Callable<T> work) {
+    try {
+      return work.call();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   public CassandraSettings cassandraSettings() {
-    ServiceEndpoints serviceEndpoints = services.endpoints();
+    ServiceEndpoints serviceEndpoints = cassandraNode().endpoints();
+    ServiceLogin user = unchecked(cassandraNode()::login);
     List<InetSocketAddress> nodes =
         Stream.of(serviceEndpoints.cassandraContactPoints().split(","))
             .map(node -> node.split(":"))
@@ -69,12 +103,12 @@ public final class RealServices implements AutoCloseable {
         nodes,
         serviceEndpoints.cassandraDatacenter(),
         1,
-        new CassandraLogin(login.user(), login.password()));
+        new CassandraLogin(user.user(), user.password()));
   }
 
   /** The process of the Cassandra node. */
   public long cassandraPid() {
-    return services.pid("cassandra-1");
+    return cassandraNode().pid("cassandra-1");
   }
 
   /** A client that waits long enough for a busy machine. */
@@ -146,8 +180,17 @@ public final class RealServices implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    services.close();
-    try (Stream<Path> files = Files.walk(home)) {
+    try (services;
+        ServicesForTests node = cassandra;
+        KafkaTestBroker broker = kafka) {
+      cassandra = null;
+      kafka = null;
+    }
+    delete(home);
+  }
+
+  static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
         Files.deleteIfExists(file);
       }

@@ -1,7 +1,5 @@
 package io.trainyard.store.testing;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -17,20 +15,16 @@ public final class RealServicesExtension implements ParameterResolver {
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    return services(context);
+  }
+
+  static RealServices services(ExtensionContext context) {
     return context
         .getRoot()
         .getStore(Namespace.GLOBAL)
-        .computeIfAbsent(RealServices.class, type -> start(), RealServices.class);
-  }
-
-  private static RealServices start() {
-    try {
-      return new RealServices();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while services started", e);
-    }
+        .computeIfAbsent(
+            RealServices.class,
+            type -> RealServices.unchecked(RealServices::new),
+            RealServices.class);
   }
 }
