@@ -1,4 +1,4 @@
-"""A local cluster of the built program, in a folder of its own."""
+"""The embedded mode of the built program, in a folder of its own."""
 
 import subprocess
 from pathlib import Path
@@ -35,7 +35,7 @@ def cluster(request, command, tmp_path_factory):
             patch.delenv("TRAINYARD_CLUSTER", raising=False)
         try:
             if own:
-                command("up", "--detach")
+                command("start")
             with trainyard.connect() as connected:
                 yield connected
         finally:

@@ -7,6 +7,7 @@ import threading
 from urllib.parse import urlsplit
 
 import pytest
+from conftest import PROGRAM
 from samples import two_kinds
 
 import trainyard
@@ -64,10 +65,38 @@ def test_a_proxy_does_not_get_requests_for_this_computer(cluster, monkeypatch):
         assert trainyard.connect().runs(q="no such run").empty
 
 
-def test_without_a_cluster_it_says_how_to_start_one(monkeypatch, tmp_path):
+def test_without_the_command_it_says_how_to_start(monkeypatch, tmp_path):
     monkeypatch.setenv("TRAINYARD_HOME", str(tmp_path))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setattr(local, "__file__", str(tmp_path / "local.py"))
 
-    with pytest.raises(trainyard.TrainyardError, match="trainyard up --detach"):
+    with pytest.raises(trainyard.TrainyardError, match="start it with `trainyard start`"):
+        trainyard.connect()
+
+
+def test_a_new_home_starts_the_embedded_mode(command, monkeypatch, tmp_path):
+    monkeypatch.setenv("TRAINYARD_HOME", str(tmp_path))
+    monkeypatch.setenv("TRAINYARD_PORTS", "any")
+    monkeypatch.setenv("PATH", f"{PROGRAM.parent}{os.pathsep}{os.environ['PATH']}")
+    monkeypatch.delenv("TRAINYARD_CLUSTER", raising=False)
+    try:
+        with trainyard.connect() as started:
+            assert started.runs().empty
+        assert "The embedded mode is running" in command("status")
+        monkeypatch.setenv("TRAINYARD_CLUSTER", "embedded")
+        assert not local.runs_other_mode()
+        monkeypatch.setenv("TRAINYARD_CLUSTER", "box")
+        assert local.runs_other_mode()
+    finally:
+        command("down")
+
+
+def test_a_failed_start_says_why(monkeypatch, tmp_path):
+    monkeypatch.setenv("TRAINYARD_HOME", str(tmp_path))
+    monkeypatch.setenv("TRAINYARD_PORTS", "master")
+    monkeypatch.setenv("PATH", f"{PROGRAM.parent}{os.pathsep}{os.environ['PATH']}")
+
+    with pytest.raises(trainyard.TrainyardError, match="NAME=PORT"):
         trainyard.connect()
 
 

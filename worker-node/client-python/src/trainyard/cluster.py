@@ -22,6 +22,8 @@ def connect(
 ) -> "Cluster":
     """Connects to the local cluster, or to the master at `address`.
 
+    If nothing runs here, the `trainyard` command starts what has your data: at first, the
+    embedded mode.
     Later requests wait up to `patience` seconds for a cluster that is away or busy.
     """
     if address and not token:
@@ -35,7 +37,14 @@ def connect(
         return found, token or token_file.read_text(encoding="ascii").strip()
 
     rest = Rest(locate, patience)
-    rest.send("HEAD", "/openapi.yaml", patience=0)
+    if not address and local.runs_other_mode():
+        local.start()
+    try:
+        rest.send("HEAD", "/openapi.yaml", patience=0)
+    except TrainyardError as error:
+        if address or error.code != "MASTER_UNAVAILABLE" or not local.start():
+            raise
+        rest.send("HEAD", "/openapi.yaml", patience=0)
     return Cluster(rest)
 
 

@@ -1,7 +1,9 @@
-"""Finds the cluster of this user, as the command line does."""
+"""Finds and starts the cluster of this user, as the command line does."""
 
 import json
 import os
+import shutil
+import subprocess
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -17,20 +19,58 @@ def find() -> tuple[str, Path]:
     try:
         cluster = json.loads((folder / "cluster.json").read_text(encoding="utf-8"))
     except FileNotFoundError:
-        sentence = "The cluster is not running; start it with `trainyard up --detach`."
+        sentence = "The cluster is not running; start it with `trainyard start`."
         raise TrainyardError("MASTER_UNAVAILABLE", sentence) from None
     if cluster.get("format", _FORMAT) > _FORMAT:
         raise TrainyardError("UPGRADE_NEEDED", "A newer Trainyard runs; update this package.")
     return cluster["master"].split(",")[0], folder / "token"
 
 
+def start() -> bool:
+    """Has the command start what the home has. False if there is no command, or for containers."""
+    command = None if _kind() == "compose" else _command()
+    if command is None:
+        return False
+    ended = subprocess.run(
+        [command, "start"],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        encoding="utf-8",
+        errors="replace",
+        check=False,
+    )
+    if ended.returncode != 0:
+        raise TrainyardError("MASTER_UNAVAILABLE", f"`trainyard start` failed: {ended.stderr}")
+    return True
+
+
+def runs_other_mode() -> bool:
+    """Whether TRAINYARD_CLUSTER names the embedded mode while a cluster runs, or the reverse."""
+    file = _folder() / "cluster.json"
+    if _kind() not in ("embedded", "box") or not file.exists():
+        return False
+    topology: str = json.loads(file.read_text(encoding="utf-8")).get("topology", "")
+    return topology != "joined" and (topology == "embedded") != (_kind() == "embedded")
+
+
+def _command() -> str | None:
+    """The one on the PATH, else the built one of the sources that hold this package."""
+    built = Path("infra/distribution/target/trainyard/bin")
+    sources = [str(folder / built) for folder in Path(__file__).parents[4:5]]
+    return shutil.which("trainyard", path=os.pathsep.join([*os.get_exec_path(), *sources]))
+
+
+def _kind() -> str:
+    return os.environ.get("TRAINYARD_CLUSTER", "").strip().lower()
+
+
 def _folder() -> Path:
     home = Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
-    kind = os.environ.get("TRAINYARD_CLUSTER", "").strip().lower()
-    if kind in ("", "box"):
+    kind = _kind()
+    if kind in ("", "embedded", "box"):
         return home / "joined" if (home / "joined/box-joined/joined.json").exists() else home
     if kind != "compose":
-        sentence = f"TRAINYARD_CLUSTER must be box or compose, not {kind}."
+        sentence = f"TRAINYARD_CLUSTER must be embedded, box or compose, not {kind}."
         raise TrainyardError("INVALID_REQUEST", sentence)
     named = os.environ.get("TRAINYARD_COMPOSE_DIR")
     around = [place / "infra" / "compose" for place in (Path.cwd(), *Path.cwd().parents)]
@@ -50,5 +90,5 @@ def check_owner(address: str, token_file: Path, sockets: Path = Path("/proc/net"
         raise TrainyardError(
             "FORBIDDEN_PORT",
             f"Port {port} belongs to a program of another user, which did not get your access"
-            " token; restart your cluster with `trainyard down` and `trainyard up --detach`.",
+            " token; restart your cluster with `trainyard down` and `trainyard start`.",
         )

@@ -80,19 +80,12 @@ public final class LocalClusterAccess implements ClusterAccess {
   private void prepareReading() throws IOException {
     TrainyardHome home = console.home();
     HomeMode mode = HomeMode.of(home);
-    SupervisorClient supervisor = new SupervisorClient(home);
-    boolean runs = supervisor.process().isPresent();
-    boolean starts =
-        runs
-            ? mode.startsForReading() || !Files.exists(home.clusterFile())
-            : mode.startsForReading() && chosen != ClusterKind.BOX;
-    if (runs && starts) {
-      Optional<LocalClusterStatus> now =
-          supervisor.status().filter(status -> status.phase().isAlive());
-      now.ifPresent(status -> refuseOtherData(mode, status));
-      starts = now.isPresent() || (mode.startsForReading() && chosen != ClusterKind.BOX);
+    if (!mode.startsForReading() && Files.exists(home.clusterFile())) {
+      return; // The usual case of a cluster, which needs no request to its supervisor.
     }
-    if (starts) {
+    Optional<LocalClusterStatus> running = new SupervisorClient(home).status().filter(now -> now.phase().isAlive());
+    running.ifPresent(now -> refuseOtherData(mode, now));
+    if (running.isPresent() || (mode.startsForReading() && chosen != ClusterKind.BOX)) {
       start(SupervisorOptions.ofHome(home, ports()), TerminalOutput.of(console).errorConsole());
     }
   }
@@ -154,7 +147,7 @@ public final class LocalClusterAccess implements ClusterAccess {
 
   @Override
   public boolean runsEmbedded() {
-    return clusterFile().topology().equals(Topology.embedded().name());
+    return Files.exists(console.home().clusterFile()) && clusterFile().topology().equals(Topology.embedded().name());
   }
 
   @Override

@@ -21,10 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code trainyard up}: starts the cluster unless it runs. */
 @Command(name = "up", mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
-  /** For those who ask for several workers in the embedded mode. */
-  public static final String ONE_WORKER =
-      "In the embedded mode, one worker trains on all cores; `trainyard up` starts a cluster with several.";
-
   private static final String PORTS = "TRAINYARD_PORTS";
 
   private final Console console;
@@ -95,9 +91,7 @@ public final class UpCommand implements Callable<Integer> {
       rejectOtherTopology(ready);
     }
     new LocalClusterStatusPrinter(console).print(ready, found);
-    if (isEmbedded() && workers != null && workers > 1) {
-      console.print(ONE_WORKER);
-    }
+    OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
     if (share) {
       new JoinCommandPrinter(console, supervisorClient).print();
     }

@@ -255,7 +255,7 @@ class ClientCommandsTest {
 
     assertThat(cluster.run("runs")).isEqualTo(1);
 
-    assertThat(cluster.err()).contains("start one with `trainyard up`.");
+    assertThat(cluster.err()).contains("start one with `trainyard start`.");
   }
 
   private static ModelView model(String id) {

@@ -75,7 +75,7 @@ class LocalClusterCommandsTest {
   void everyCommandHasHelp() {
     CommandSession commandSession = new CommandSession(home, false, "");
 
-    for (String command : List.of("up", "down", "status", "doctor")) {
+    for (String command : List.of("start", "up", "down", "status", "doctor")) {
       assertThat(commandSession.run(command, "--help")).isZero();
       assertThat(commandSession.out()).contains("Usage: trainyard " + command);
     }
@@ -125,6 +125,27 @@ class LocalClusterCommandsTest {
     assertThat(commandSession.run("--cluster", "moon", "runs")).isEqualTo(2);
     assertThat(commandSession.run("down", "--compose", "--purge")).isEqualTo(2);
     assertThat(commandSession.err()).contains("--yes");
+  }
+
+  @Test
+  void theEmbeddedModeRefusesWhatNeedsACluster() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("--cluster", "embedded", "up", "--share")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("trainyard --cluster box up");
+  }
+
+  @Test
+  void aCommandThatOnlyReadsStartsNoClusterAndMovesNothing() throws Exception {
+    CommandSession commandSession = new CommandSession(home, false, "");
+    assertThat(commandSession.run("runs")).isEqualTo(1);
+    assertThat(commandSession.err()).contains("`trainyard start`");
+
+    Files.createDirectories(home.resolve("box-full/data"));
+    assertThat(commandSession.run("--cluster", "embedded", "runs")).isEqualTo(1);
+
+    assertThat(commandSession.err()).contains("`trainyard up --full`");
+    assertThat(home.resolve("supervisor.log")).doesNotExist();
   }
 
   @Test

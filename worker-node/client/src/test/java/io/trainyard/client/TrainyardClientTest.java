@@ -134,7 +134,7 @@ class TrainyardClientTest {
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.MASTER_UNAVAILABLE))
-        .hasMessage("No master answers at " + nowhere + "; start one with `trainyard up`.");
+        .hasMessage("No master answers at " + nowhere + "; start one with `trainyard start`.");
   }
 
   @Test

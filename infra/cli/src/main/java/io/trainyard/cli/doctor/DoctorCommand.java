@@ -74,6 +74,6 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private DoctorChecks doctor(java.util.function.Consumer<DoctorFinding> listener) {
     boolean hasScreen = DesktopCommand.canOpen(console);
-    return new DoctorChecks(console.environment(), cluster.isCompose(), hasScreen, listener);
+    return new DoctorChecks(console.environment(), cluster.kind(), hasScreen, listener);
   }
 }

@@ -1,5 +1,7 @@
 package io.trainyard.cli.search;
 
+import io.trainyard.cli.OneWorkerNotice;
+
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.LearningRateWarning;
@@ -60,6 +62,7 @@ public final class SearchCommand implements Callable<Integer> {
     try (InterruptionNotice notice = InterruptionNotice.install(output, showsBar, "search")) {
       TrainyardClient client =
           context.cluster().ensureUp(json ? output.errorConsole() : output.console());
+      OneWorkerNotice.of(options.workers(), context.cluster()).ifPresent(output::notice);
       SearchView search = submit(client, wanted);
       List<String> hints = hints(search);
       notice.submitted("Search " + search.searchId() + " continues.", hints);

@@ -106,4 +106,8 @@ final class SearchOptions {
     }
     return space;
   }
+
+  @Nullable Integer workers() {
+    return workers;
+  }
 }

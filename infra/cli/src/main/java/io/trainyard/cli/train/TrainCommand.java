@@ -1,5 +1,7 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.cli.OneWorkerNotice;
+
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
@@ -54,6 +56,7 @@ public final class TrainCommand implements Callable<Integer> {
       dataset = prepare(client, view, wanted);
     }
     TaskRequest request = options.request(dataset);
+    OneWorkerNotice.of(request.workers(), context.cluster()).ifPresent(context.terminal()::notice);
     ModelType model = wanted.model();
     SubmitAnswer accepted =
         model == null ? client.runs().submit(request) : client.runs().submit(model, request);

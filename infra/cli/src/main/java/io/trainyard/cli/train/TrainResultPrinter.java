@@ -61,7 +61,7 @@ record TrainResultPrinter(
   }
 
   private static String memory(long bytes) {
-    return "The cluster continues to run and uses "
+    return "Trainyard continues to run and uses "
         + QuantityFormat.bytes(bytes)
         + " of memory. `trainyard down` stops it and keeps its data.";
   }

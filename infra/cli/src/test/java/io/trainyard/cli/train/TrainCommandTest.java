@@ -50,7 +50,7 @@ class TrainCommandTest extends TrainCommandFixture {
                 + " 39.5 s in total, 3,140 items/s",
             "Model: " + ExampleRuns.MODEL_ID,
             "       225,034 parameters, 1.7 MB; `trainyard model download last` saves it as a file",
-            "The cluster continues to run and uses 2.9 GB of memory. `trainyard down` stops it and"
+            "Trainyard continues to run and uses 2.9 GB of memory. `trainyard down` stops it and"
                 + " keeps its data.");
     assertThat(cluster.out()).doesNotContain("\u001b").doesNotContain("\r");
     assertThat(cluster.err()).isEmpty();

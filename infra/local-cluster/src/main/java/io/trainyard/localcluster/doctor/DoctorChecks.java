@@ -1,5 +1,10 @@
 package io.trainyard.localcluster.doctor;
 
+import org.jspecify.annotations.Nullable;
+import io.trainyard.localcluster.home.ClusterKind;
+import io.trainyard.localcluster.mode.NetworkDrive;
+import io.trainyard.localcluster.mode.HomeMode;
+
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.InstallCommand;
@@ -31,24 +36,24 @@ public final class DoctorChecks {
   private static final String SOUNDS = "Sounds";
 
   private final Map<String, String> environment;
-  private final boolean wantsCompose;
+  private final @Nullable ClusterKind chosen;
   private final boolean hasScreen;
   private final Consumer<DoctorFinding> listener;
   private final List<DoctorFinding> findings = new ArrayList<>();
 
   /**
    * @param environment variables of the user
-   * @param wantsCompose whether the user has chosen the cluster in containers
+   * @param chosen null for whatever the home has
    * @param hasScreen whether the environment names a display
    * @param listener receives each finding at once
    */
   public DoctorChecks(
       Map<String, String> environment,
-      boolean wantsCompose,
+      @Nullable ClusterKind chosen,
       boolean hasScreen,
       Consumer<DoctorFinding> listener) {
     this.environment = environment;
-    this.wantsCompose = wantsCompose;
+    this.chosen = chosen;
     this.hasScreen = hasScreen;
     this.listener = listener;
   }
@@ -61,12 +66,24 @@ public final class DoctorChecks {
   public List<DoctorFinding> examine(boolean network) throws InterruptedException {
     report(JavaVersionCheck.ofThisProcess());
     Optional<TrainyardHome> home = home();
+    boolean embedded = home.filter(this::isEmbedded).isPresent();
     if (home.isPresent()) {
-      report(runCheck(HomeFolderCheck.NAME, new HomeFolderCheck(home.get())::examine));
-      examine(home.get(), Installation.find());
+      report(runCheck(HomeFolderCheck.NAME, () -> folder(home.get(), embedded)));
+      examine(home.get(), Installation.find(), embedded);
     }
-    report(new DownloadsCheck(environment, neededJava()).examine(network));
+    report(new DownloadsCheck(environment, embedded ? Optional.empty() : neededJava()).examine(network));
     return findings;
+  }
+
+  /** What only a cluster needs is then no failure. */
+  private boolean isEmbedded(TrainyardHome home) {
+    return chosen == null ? HomeMode.of(home).topology().isEmbedded() : chosen == ClusterKind.EMBEDDED;
+  }
+
+  private static DoctorFinding folder(TrainyardHome home, boolean embedded) throws IOException {
+    return embedded && NetworkDrive.holds(home.folder())
+        ? HomeFolderCheck.unusable(home.folder() + " is on a network drive, where the embedded mode cannot keep data")
+        : new HomeFolderCheck(home).examine();
   }
 
   private Optional<JavaDownload> neededJava() {
@@ -89,12 +106,12 @@ public final class DoctorChecks {
     }
   }
 
-  private void examine(TrainyardHome home, Installation installation) throws InterruptedException {
+  private void examine(TrainyardHome home, Installation installation, boolean embedded) throws InterruptedException {
     // This check must run before other processes start. A child process inherits the file that is
     // open for unpacking, and the system does not run a file that is open for writing.
     DoctorFinding redis =
         supportsLocalCluster()
-            ? new RedisCheck(home, installation, variable("PATH")).examine()
+            ? new RedisCheck(home, installation, variable("PATH")).examine(embedded)
             : DoctorFinding.ok(RedisCheck.NAME, "Only a local cluster needs Redis");
     ExecutorService trials = Executors.newFixedThreadPool(2);
     try {
@@ -109,9 +126,9 @@ public final class DoctorChecks {
           trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
       Optional<LocalClusterStatus> cluster = cluster(home);
       report(DiskSpaceCheck.of(home.folder()));
-      report(runCheck(MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster)));
+      report(runCheck(MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster, embedded)));
       report(OpenFilesCheck.ofThisProcess());
-      report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster)));
+      report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster, embedded)));
       report(redis);
       report(runCheck(PHOTOS, DoctorChecks::photos));
       report(runCheck(SOUNDS, () -> sounds(ConverterProgram.SEARCH_PATH)));
@@ -156,7 +173,7 @@ public final class DoctorChecks {
   private DoctorFinding clusters(Optional<LocalClusterStatus> cluster) throws IOException {
     String system = System.getProperty("os.name");
     return new SupportedClustersCheck(system, DockerStatus.ofThisComputer())
-        .examine(cluster, wantsCompose);
+        .examine(cluster, chosen == ClusterKind.COMPOSE);
   }
 
   /** The running local cluster, if its supervisor answers. */

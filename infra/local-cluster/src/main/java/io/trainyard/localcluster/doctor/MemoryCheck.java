@@ -23,18 +23,38 @@ record MemoryCheck(long total, long available) {
   /** With one worker. */
   private static final long SMALL_CLUSTER = 1_900_000_000L;
 
+  /** A supervisor, a master and a worker that trains. */
+  private static final long EMBEDDED = 1_000_000_000L;
+
+  private static final String LARGEST_PROGRAMS = "ps -A -o rss,comm | sort -rn | head";
+
   static MemoryCheck ofThisComputer() throws IOException {
     ComputerMemory memory = ComputerMemory.now();
     return new MemoryCheck(memory.total(), memory.available());
   }
 
-  DoctorFinding examine(Optional<LocalClusterStatus> cluster) {
+  DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean embedded) {
     if (cluster.isPresent()) {
       String used = ByteSize.text(cluster.get().totalMemory());
       return DoctorFinding.ok(
-          NAME, "The running local cluster uses " + used + " of " + ByteSize.text(total));
+          NAME, "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster") + " uses " + used + " of " + ByteSize.text(total));
     }
     String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
+    return embedded ? forEmbeddedMode(found) : forCluster(found);
+  }
+
+  private DoctorFinding forEmbeddedMode(String found) {
+    if (available < EMBEDDED) {
+      return new DoctorFinding(
+          NAME,
+          total < EMBEDDED ? CheckStatus.FAILS : CheckStatus.WARNING,
+          found + ", but training needs " + ByteSize.text(EMBEDDED),
+          LARGEST_PROGRAMS);
+    }
+    return DoctorFinding.ok(NAME, found + (available < SMALL_CLUSTER ? ", which is too little for a local cluster" : ""));
+  }
+
+  private DoctorFinding forCluster(String found) {
     if (total < SMALL_CLUSTER) {
       return DoctorFinding.fails(
           NAME,
@@ -46,7 +66,7 @@ record MemoryCheck(long total, long available) {
           NAME,
           "%s, but a cluster with one worker needs %s; close other programs"
               .formatted(found, ByteSize.text(SMALL_CLUSTER)),
-          "ps -A -o rss,comm | sort -rn | head");
+          LARGEST_PROGRAMS);
     }
     if (available < DEFAULT_CLUSTER) {
       return DoctorFinding.warning(

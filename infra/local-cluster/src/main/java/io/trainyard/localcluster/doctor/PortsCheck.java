@@ -35,12 +35,12 @@ final class PortsCheck {
     this.request = request;
   }
 
-  DoctorFinding examine(Optional<LocalClusterStatus> cluster) {
+  DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean embedded) {
     if (cluster.isPresent()) {
-      return DoctorFinding.ok(NAME, "The running local cluster uses its own ports");
+      return DoctorFinding.ok(NAME, "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster") + " uses its own ports");
     }
     List<PlannedPort> wishes =
-        Topology.standard().services().stream()
+        (embedded ? Topology.embedded() : Topology.standard()).services().stream()
             .map(this::plannedPort)
             .filter(plannedPort -> plannedPort.required() || request.preferDefaults())
             .toList();
@@ -49,7 +49,7 @@ final class PortsCheck {
         .filter(PlannedPort::required)
         .findFirst()
         .map(this::refused)
-        .orElseGet(() -> taken.isEmpty() ? free(wishes) : moved(taken));
+        .orElseGet(() -> taken.isEmpty() ? free(wishes) : moved(taken, embedded));
   }
 
   /**
@@ -80,14 +80,14 @@ final class PortsCheck {
         NAME, ports.isEmpty() ? "The services take any free ports" : ports + " are free");
   }
 
-  private DoctorFinding moved(List<PlannedPort> taken) {
+  private DoctorFinding moved(List<PlannedPort> taken, boolean embedded) {
     PlannedPort first = taken.get(0);
     return DoctorFinding.warning(
         NAME,
         taken.stream().map(this::portAndHolder).collect(Collectors.joining(", "))
             + (taken.size() == 1 ? " is" : " are")
-            + " in use; the local cluster takes other ports",
-        "trainyard up --port " + first.service().name() + "=" + (first.port() + 10));
+            + " in use; " + (embedded ? "the master takes another port" : "the local cluster takes other ports"),
+        (embedded ? "trainyard --cluster embedded" : "trainyard") + " up --port " + first.service().name() + "=" + (first.port() + 10));
   }
 
   private DoctorFinding refused(PlannedPort plannedPort) {

@@ -15,13 +15,15 @@ final class RedisCheck {
     binary = new RedisBinary(searchPath, installation, home.folder().resolve("bin"));
   }
 
-  DoctorFinding examine() {
+  DoctorFinding examine(boolean embedded) {
     try {
       RedisBinary.Found found = binary.find();
       return DoctorFinding.ok(NAME, found.program() + " starts, version " + found.version());
     } catch (LocalClusterException e) {
       String sentence = String.valueOf(e.getMessage()).replaceFirst(";.*|\\.$", "");
-      return DoctorFinding.fails(NAME, sentence, binary.installCommand());
+      return embedded
+          ? DoctorFinding.warning(NAME, sentence + "; only a local cluster needs it", binary.installCommand())
+          : DoctorFinding.fails(NAME, sentence, binary.installCommand());
     }
   }
 }

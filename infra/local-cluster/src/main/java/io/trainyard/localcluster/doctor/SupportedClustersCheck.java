@@ -48,7 +48,7 @@ final class SupportedClustersCheck {
     }
     String now =
         cluster
-            .map(running -> "The " + running.topology() + " local cluster is running")
+            .map(running -> running.isEmbedded() ? "The embedded mode is running; the local cluster can run here" : "The " + running.topology() + " local cluster is running")
             .orElse("The local cluster can run here");
     return switch (dockerStatus) {
       case READY -> DoctorFinding.ok(NAME, now + ", and so can the cluster in containers");
@@ -66,7 +66,8 @@ final class SupportedClustersCheck {
         dockerStatus == DockerStatus.STOPPED || dockerStatus == DockerStatus.FORBIDDEN;
     return DoctorFinding.warning(
         NAME,
-        "The local cluster cannot run on Windows; use WSL 2, containers, or `trainyard join`"
+        "The local cluster cannot run on Windows; use the embedded mode, WSL 2, containers, or"
+            + " `trainyard join`"
             + (fixable ? "; " + dockerStatus.found() : ""),
         fixable ? dockerStatus.remedy(system) : "trainyard up --compose");
   }

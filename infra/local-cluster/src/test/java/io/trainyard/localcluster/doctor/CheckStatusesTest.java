@@ -82,6 +82,13 @@ class CheckStatusesTest {
   }
 
   @Test
+  void theEmbeddedModeNeedsLessMemory() {
+    assertThat(new MemoryCheck(GB + GB / 2, GB).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.OK);
+    assertThat(new MemoryCheck(8 * GB, GB / 2).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.WARNING);
+    assertThat(new MemoryCheck(GB / 2, GB / 2).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.FAILS);
+  }
+
+  @Test
   void warnsIfAProcessCanOpenOnlyFewFiles() {
     assertThat(OpenFilesCheck.judge(1024).remedy()).isEqualTo("ulimit -n 65536");
     assertThat(OpenFilesCheck.judge(4096).status()).isEqualTo(CheckStatus.OK);
@@ -94,8 +101,9 @@ class CheckStatusesTest {
     String command =
         OS.MAC.isCurrentOs() ? "brew install valkey" : "sudo apt-get install redis-server";
 
-    assertThat(check.examine())
+    assertThat(check.examine(false))
         .isEqualTo(DoctorFinding.fails("Redis", "Redis does not start on this machine", command));
+    assertThat(check.examine(true).status()).isEqualTo(CheckStatus.WARNING);
   }
 
   @Test
@@ -188,6 +196,6 @@ class CheckStatusesTest {
   }
 
   private static DoctorFinding memory(long total, long available) {
-    return new MemoryCheck(total, available).examine(Optional.empty());
+    return new MemoryCheck(total, available).examine(Optional.empty(), false);
   }
 }

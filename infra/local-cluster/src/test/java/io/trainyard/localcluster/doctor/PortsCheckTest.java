@@ -65,7 +65,7 @@ class PortsCheckTest {
             new Taken(Set.of(taken)),
             port -> Optional.of("python3, pid 7"),
             RequestedPorts.parse(request));
-    return check.examine(Optional.empty());
+    return check.examine(Optional.empty(), false);
   }
 
   /** A machine on which these ports are in use. */

@@ -41,13 +41,17 @@ abstract class SupervisorFixture {
   @BeforeEach
   void setUp() {
     Map<Service, Integer> ports = new HashMap<>();
-    TOPOLOGY.services().forEach(service -> ports.put(service, 1));
+    topology().services().forEach(service -> ports.put(service, 1));
     supervisor =
         new Supervisor(
-            TOPOLOGY.services().stream().map(this::supervised).toList(),
+            topology().services().stream().map(this::supervised).toList(),
             new ServiceEndpoints(ports, Map.of()),
             clock,
             new StartTimeout(() -> loadPerProcessor));
+  }
+
+  Topology topology() {
+    return TOPOLOGY;
   }
 
   void ticks(int count) {

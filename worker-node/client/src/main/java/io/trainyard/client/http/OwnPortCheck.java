@@ -29,8 +29,8 @@ public final class OwnPortCheck implements NodeCheck {
           "Port "
               + port(node)
               + " belongs to a program of another user, which did not get your access token;"
-              + " restart your cluster with `trainyard down` and `trainyard up`, which takes a free"
-              + " port.");
+              + " restart your cluster with `trainyard down` and `trainyard start`, which takes a"
+              + " free port.");
     }
   }
 

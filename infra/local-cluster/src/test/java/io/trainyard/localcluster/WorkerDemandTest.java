@@ -1,0 +1,44 @@
+package io.trainyard.localcluster;
+
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.localcluster.WorkerDemand.Action;
+
+class WorkerDemandTest {
+  @TempDir Path folder;
+  private Instant now = Instant.EPOCH;
+
+  @Test
+  void theWorkerStopsAMinuteAfterTheLastDemand() throws IOException {
+    Path file = folder.resolve("demand");
+    WorkerDemand demand = new WorkerDemand(file, () -> now, false);
+    assertThat(demand.next()).isEqualTo(Action.STOP);
+
+    Files.createFile(file);
+    assertThat(after(0, demand)).isEqualTo(Action.START);
+    assertThat(after(600, demand)).isEqualTo(Action.START);
+    Files.delete(file);
+
+    assertThat(after(59, demand)).isEqualTo(Action.KEEP);
+    assertThat(after(1, demand)).isEqualTo(Action.STOP);
+  }
+
+  @Test
+  void expectedWorkKeepsTheWorkerForAMinute() {
+    WorkerDemand demand = new WorkerDemand(folder.resolve("demand"), () -> now, true);
+
+    assertThat(after(59, demand)).isEqualTo(Action.KEEP);
+    assertThat(after(1, demand)).isEqualTo(Action.STOP);
+  }
+
+  private Action after(int seconds, WorkerDemand demand) {
+    now = now.plusSeconds(seconds);
+    return demand.next();
+  }
+}

@@ -1,0 +1,77 @@
+package io.trainyard.localcluster.mode;
+
+import org.junit.jupiter.api.Test;
+import java.util.stream.IntStream;
+import io.trainyard.localcluster.Topology;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import java.util.List;
+import io.trainyard.localcluster.data.FileTree;
+import java.io.IOException;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.Arguments;
+class MoveCommitTest extends HomeFixture {
+  private static final int STEPS = 11;
+  private static final int STEPS_TO_RECORD = 2;
+
+  static Stream<Arguments> crashes() {
+    return IntStream.rangeClosed(0, STEPS).boxed()
+        .flatMap(done -> Stream.of(
+            Arguments.of(done, Topology.embedded(), Topology.standard()),
+            Arguments.of(done, Topology.full(), Topology.embedded())));
+  }
+
+  @ParameterizedTest
+  @MethodSource("crashes")
+  void aCrashAfterAnyStepLeavesExactlyOneCopy(int done, Topology from, Topology to) throws IOException {
+    // What a failed first start has left.
+    FileTree.delete(fill(to, "nothing").data());
+    crashAfter(done, from, to);
+    Topology expected = done < STEPS_TO_RECORD ? from : to;
+    assertThat(mode().topology()).isEqualTo(expected);
+    assertThat(mode().plan().notes()).isEmpty();
+
+    MoveCommit.recover(home());
+
+    assertThat(mode().topology()).isEqualTo(expected);
+    assertThat(content()).isEqualTo(expected.equals(from) ? "source" : "copy");
+    assertThat(names()).contains("box-" + expected.name()).isSubsetOf("box-" + expected.name(), "box-" + to.name());
+    assertThat(mode().plan(to).source()).isEqualTo(expected.equals(from) ? from : null);
+  }
+
+  @Test
+  void keepsTheSourceIfAnEarlierVersionHasStartedAClusterInTheTargetsPlace() throws IOException {
+    crashAfter(STEPS_TO_RECORD, Topology.embedded(), Topology.standard());
+    LocalClusterFolder other = fill(Topology.standard(), "other");
+
+    MoveCommit.recover(home());
+
+    assertThat(content()).isEqualTo("source");
+    assertThat(other.data().resolve("runs")).hasContent("other");
+    assertThat(names()).containsExactlyInAnyOrder("box-embedded", "box-default");
+  }
+
+  @Test
+  void keepsTheSourceIfTheCopyIsGone() throws IOException {
+    crashAfter(STEPS_TO_RECORD, Topology.standard(), Topology.embedded());
+    FileTree.delete(LocalClusterFolder.ofMove(home()).root());
+
+    MoveCommit.recover(home());
+
+    assertThat(content()).isEqualTo("source");
+    assertThat(names()).containsExactly("box-default");
+  }
+
+  private void crashAfter(int done, Topology from, Topology to) throws IOException {
+    fill(from, "source");
+    fill(LocalClusterFolder.ofMove(home()), to, "copy");
+    List<MoveCommit.Step> steps = new MoveCommit(from.name(), to.name()).steps(home());
+    assertThat(steps).hasSize(STEPS);
+    for (MoveCommit.Step step : steps.subList(0, done)) {
+      step.run();
+    }
+  }
+}
