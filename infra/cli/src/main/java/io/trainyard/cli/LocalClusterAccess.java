@@ -83,7 +83,8 @@ public final class LocalClusterAccess implements ClusterAccess {
     if (!mode.startsForReading() && Files.exists(home.clusterFile())) {
       return; // The usual case of a cluster, which needs no request to its supervisor.
     }
-    Optional<LocalClusterStatus> running = new SupervisorClient(home).status().filter(now -> now.phase().isAlive());
+    Optional<LocalClusterStatus> running =
+        new SupervisorClient(home).status().filter(now -> now.phase().isAlive());
     running.ifPresent(now -> refuseOtherData(mode, now));
     if (running.isPresent() || (mode.startsForReading() && chosen != ClusterKind.BOX)) {
       start(SupervisorOptions.ofHome(home, ports()), TerminalOutput.of(console).errorConsole());
@@ -147,7 +148,8 @@ public final class LocalClusterAccess implements ClusterAccess {
 
   @Override
   public boolean runsEmbedded() {
-    return Files.exists(console.home().clusterFile()) && clusterFile().topology().equals(Topology.embedded().name());
+    return Files.exists(console.home().clusterFile())
+        && clusterFile().topology().equals(Topology.embedded().name());
   }
 
   @Override

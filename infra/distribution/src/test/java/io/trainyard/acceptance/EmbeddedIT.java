@@ -1,27 +1,26 @@
 package io.trainyard.acceptance;
 
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.CompletableFuture;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.trainyard.localcluster.supervise.ServiceStatus;
-import org.junit.jupiter.api.AfterAll;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.List;
-import io.trainyard.localcluster.ServiceKind;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A new home trains without a cluster. The tests follow one another in that home. */
 @OwnCluster
@@ -54,17 +53,27 @@ class EmbeddedIT {
     ShellCommand.Result first = train("first", "--workers", "2");
     String output = first.out() + first.err() + other.join().out() + other.join().err();
 
-    assertThat(output).containsOnlyOnce("Starting the embedded mode").containsOnlyOnce("one worker trains on all cores; `trainyard up`")
+    assertThat(output)
+        .containsOnlyOnce("Starting the embedded mode")
+        .containsOnlyOnce("one worker trains on all cores; `trainyard up`")
         .doesNotContainIgnoringCase("kafka", "cassandra", "redis");
-    assertThat(ProcessHandle.of(home.status().supervisorPid()).orElseThrow().descendants().map(ProcessHandle::pid))
-        .containsExactlyInAnyOrderElementsOf(home.status().services().stream().map(ServiceStatus::pid).toList());
+    assertThat(
+            ProcessHandle.of(home.status().supervisorPid())
+                .orElseThrow()
+                .descendants()
+                .map(ProcessHandle::pid))
+        .containsExactlyInAnyOrderElementsOf(
+            home.status().services().stream().map(ServiceStatus::pid).toList());
     assertThat(names()).containsExactly("master-1", "worker-1");
   }
 
   @Test
   @Order(2)
   void theIdleWorkerEndsAndTheStatusTellsTheTruth() {
-    await().atMost(Duration.ofSeconds(150)).pollInterval(Duration.ofSeconds(1)).until(() -> names().equals(List.of("master-1")));
+    await()
+        .atMost(Duration.ofSeconds(150))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> names().equals(List.of("master-1")));
 
     JsonNode status = home.succeed("status", "--json").json();
     assertThat(status.at("/cluster/name").asText()).isEqualTo("embedded");
@@ -72,7 +81,8 @@ class EmbeddedIT {
     assertThat(status.at("/cluster/copies").asInt()).isEqualTo(1);
     assertThat(status.at("/health/status").asText()).isEqualTo("UP");
     assertThat(status.at("/health/mode").asText()).isEqualTo("embedded");
-    assertThat(home.succeed("status").out()).contains("The embedded mode is running:", "A worker starts when there is work")
+    assertThat(home.succeed("status").out())
+        .contains("The embedded mode is running:", "A worker starts when there is work")
         .doesNotContainIgnoringCase("kafka", "cassandra", "redis");
   }
 
@@ -109,7 +119,8 @@ class EmbeddedIT {
   }
 
   private static ShellCommand.Result train(String name, String... more) {
-    Stream<String> common = Stream.of("train", "mlp", table, "--label", "fruit", "--epochs", "2", "--name", name);
+    Stream<String> common =
+        Stream.of("train", "mlp", table, "--label", "fruit", "--epochs", "2", "--name", name);
     return home.succeed(Stream.concat(common, Stream.of(more)).toArray(String[]::new));
   }
 

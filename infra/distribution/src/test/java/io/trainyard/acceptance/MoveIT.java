@@ -1,41 +1,43 @@
 package io.trainyard.acceptance;
 
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import java.net.http.HttpRequest;
-import io.trainyard.localcluster.Topology;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Tag;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
-import java.util.concurrent.CompletableFuture;
-import io.trainyard.contract.codec.Json;
 import java.io.IOException;
-import java.util.TreeMap;
-import java.nio.file.Path;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import io.trainyard.contract.model.ItemRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.awaitility.Awaitility.await;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Everything moves from the embedded mode into a cluster and back, also after a kill. */
 @OwnCluster
 @Tag("long")
 class MoveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final Map<String, Object> TASK = Map.of("dataset", "synthetic-digits", "epochs", 12, "folds", 1);
+  private static final Map<String, Object> TASK =
+      Map.of("dataset", "synthetic-digits", "epochs", 12, "folds", 1);
 
   @TempDir Path folder;
 
   private final TestCluster home =
-      TestCluster.stopped(Path.of(System.getProperty("java.io.tmpdir")), Map.of("TRAINYARD_PORTS", "any"));
+      TestCluster.stopped(
+          Path.of(System.getProperty("java.io.tmpdir")), Map.of("TRAINYARD_PORTS", "any"));
 
   private String token = "";
   private String whole = "";
@@ -51,7 +53,8 @@ class MoveIT {
     Map<String, JsonNode> before = observe();
 
     killAMoveWhileItCopies();
-    assertThat(HomeMode.of(TrainyardHome.open(home.home())).topology()).isEqualTo(Topology.embedded());
+    assertThat(HomeMode.of(TrainyardHome.open(home.home())).topology())
+        .isEqualTo(Topology.embedded());
     assertThat(home.succeed("up", "--detach", "--workers", "1").out())
         .contains("Moving the data from the embedded mode", "copying: ", "The data has moved");
 
@@ -74,12 +77,25 @@ class MoveIT {
     home.succeed("train", "mlp", "--dataset", table, "--epochs", "2");
     home.succeed("model", "label", "last", "production");
     token = home.succeed("token", "create", "shop", "--label", "production").out().strip();
-    home.succeed("search", "mlp", "--dataset", table, "--set", "dropout=0,0.2", "--method", "grid", "--epochs", "2");
+    home.succeed(
+        "search",
+        "mlp",
+        "--dataset",
+        table,
+        "--set",
+        "dropout=0,0.2",
+        "--method",
+        "grid",
+        "--epochs",
+        "2");
     home.storeSyntheticDigits();
     whole = submit();
     awaitState(whole, "SUCCEEDED");
     String paused = submit();
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> run(paused).at("/progress/iteration").asLong() > 0);
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(20))
+        .until(() -> run(paused).at("/progress/iteration").asLong() > 0);
     home.post("/api/v1/runs/" + paused + "/pause", Map.of());
     awaitState(paused, "PAUSED");
     return paused;
@@ -87,9 +103,15 @@ class MoveIT {
 
   private void killAMoveWhileItCopies() {
     CompletableFuture<ShellCommand.Result> up =
-        CompletableFuture.supplyAsync(() -> home.trainyard("up", "--detach"), work -> new Thread(work).start());
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).ignoreExceptions()
-        .until(() -> up.isDone() || home.status().move().filter(move -> move.percent() > 0).isPresent());
+        CompletableFuture.supplyAsync(
+            () -> home.trainyard("up", "--detach"), work -> new Thread(work).start());
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(20))
+        .ignoreExceptions()
+        .until(
+            () ->
+                up.isDone() || home.status().move().filter(move -> move.percent() > 0).isPresent());
     assertThat(up).as("the command ended early: %s", up.getNow(null)).isNotDone();
     ProcessHandle supervisor = ProcessHandle.of(home.status().supervisorPid()).orElseThrow();
     List<ProcessHandle> children = supervisor.descendants().toList();
@@ -101,7 +123,11 @@ class MoveIT {
   private void assertMovedTo(String topology, Map<String, JsonNode> before) throws IOException {
     assertThat(home.status().topology()).isEqualTo(topology);
     try (Stream<Path> files = Files.list(home.home())) {
-      assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("box-"))).containsExactly("box-" + topology);
+      assertThat(
+              files
+                  .map(file -> file.getFileName().toString())
+                  .filter(name -> name.startsWith("box-")))
+          .containsExactly("box-" + topology);
     }
     assertThat(observe()).containsExactlyEntriesOf(before);
     home.succeed("audit");
@@ -109,7 +135,14 @@ class MoveIT {
 
   private Map<String, JsonNode> observe() {
     Map<String, JsonNode> seen = new TreeMap<>();
-    for (String route : List.of("models", "searches", "datasets", "runs/" + whole, "runs/" + whole + "/metrics", "runs/" + whole + "/logs")) {
+    for (String route :
+        List.of(
+            "models",
+            "searches",
+            "datasets",
+            "runs/" + whole,
+            "runs/" + whole + "/metrics",
+            "runs/" + whole + "/logs")) {
       HttpResponse<String> answer = home.get("/api/v1/" + route);
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
       seen.put(route, TestCluster.json(answer));
@@ -119,7 +152,9 @@ class MoveIT {
             home.request("/api/v1/models/production/predict")
                 .setHeader("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(ItemRequest.ofRow(Map.of("colour", "red", "weight", 110))))));
+                .POST(
+                    HttpRequest.BodyPublishers.ofByteArray(
+                        Json.bytes(ItemRequest.ofRow(Map.of("colour", "red", "weight", 110))))));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     seen.put("prediction", TestCluster.json(answer));
     return seen;
@@ -132,7 +167,9 @@ class MoveIT {
   }
 
   private void awaitState(String run, String state) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(run(run).path("state").asText()).isEqualTo(state));
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(run(run).path("state").asText()).isEqualTo(state));
   }
 
   private String modelOf(String run) {

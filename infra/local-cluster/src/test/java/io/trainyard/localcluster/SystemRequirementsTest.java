@@ -15,7 +15,8 @@ class SystemRequirementsTest {
 
   @Test
   void windowsRunsTheWorkersOfAJoinedComputer() {
-    assertThatCode(() -> SystemRequirements.check(Topology.embedded(), "Windows 11")).doesNotThrowAnyException();
+    assertThatCode(() -> SystemRequirements.check(Topology.embedded(), "Windows 11"))
+        .doesNotThrowAnyException();
     assertThatCode(() -> SystemRequirements.check(Topology.joined(2), "Windows 11"))
         .doesNotThrowAnyException();
   }

@@ -1,14 +1,14 @@
 package io.trainyard.localcluster;
 
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.time.Instant;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.localcluster.WorkerDemand.Action;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class WorkerDemandTest {
   @TempDir Path folder;

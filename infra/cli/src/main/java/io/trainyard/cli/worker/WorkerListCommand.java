@@ -25,7 +25,10 @@ public final class WorkerListCommand extends ClusterCommand {
   @Override
   public Integer call() {
     WorkerList workers = context.client().cluster().workers();
-    String empty = context.cluster().runsEmbedded() ? "No worker runs. One starts when there is work." : "The master has not received a heartbeat from any worker yet.";
+    String empty =
+        context.cluster().runsEmbedded()
+            ? "No worker runs. One starts when there is work."
+            : "The master has not received a heartbeat from any worker yet.";
     context.terminal().printList(json, workers, table(workers), empty);
     return ExitCode.OK;
   }

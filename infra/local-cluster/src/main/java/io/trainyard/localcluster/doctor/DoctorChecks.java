@@ -1,10 +1,5 @@
 package io.trainyard.localcluster.doctor;
 
-import org.jspecify.annotations.Nullable;
-import io.trainyard.localcluster.home.ClusterKind;
-import io.trainyard.localcluster.mode.NetworkDrive;
-import io.trainyard.localcluster.mode.HomeMode;
-
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.InstallCommand;
@@ -12,11 +7,14 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaDownload;
 import io.trainyard.localcluster.install.ServiceJava;
 import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
+import io.trainyard.localcluster.mode.HomeMode;
+import io.trainyard.localcluster.mode.NetworkDrive;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.port.RequestedPorts;
 import java.io.IOException;
@@ -29,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs all checks of this computer in the order of the report. For one thread. */
 public final class DoctorChecks {
@@ -71,18 +70,23 @@ public final class DoctorChecks {
       report(runCheck(HomeFolderCheck.NAME, () -> folder(home.get(), embedded)));
       examine(home.get(), Installation.find(), embedded);
     }
-    report(new DownloadsCheck(environment, embedded ? Optional.empty() : neededJava()).examine(network));
+    report(
+        new DownloadsCheck(environment, embedded ? Optional.empty() : neededJava())
+            .examine(network));
     return findings;
   }
 
   /** What only a cluster needs is then no failure. */
   private boolean isEmbedded(TrainyardHome home) {
-    return chosen == null ? HomeMode.of(home).topology().isEmbedded() : chosen == ClusterKind.EMBEDDED;
+    return chosen == null
+        ? HomeMode.of(home).topology().isEmbedded()
+        : chosen == ClusterKind.EMBEDDED;
   }
 
   private static DoctorFinding folder(TrainyardHome home, boolean embedded) throws IOException {
     return embedded && NetworkDrive.holds(home.folder())
-        ? HomeFolderCheck.unusable(home.folder() + " is on a network drive, where the embedded mode cannot keep data")
+        ? HomeFolderCheck.unusable(
+            home.folder() + " is on a network drive, where the embedded mode cannot keep data")
         : new HomeFolderCheck(home).examine();
   }
 
@@ -106,7 +110,8 @@ public final class DoctorChecks {
     }
   }
 
-  private void examine(TrainyardHome home, Installation installation, boolean embedded) throws InterruptedException {
+  private void examine(TrainyardHome home, Installation installation, boolean embedded)
+      throws InterruptedException {
     // This check must run before other processes start. A child process inherits the file that is
     // open for unpacking, and the system does not run a file that is open for writing.
     DoctorFinding redis =
@@ -126,7 +131,9 @@ public final class DoctorChecks {
           trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
       Optional<LocalClusterStatus> cluster = cluster(home);
       report(DiskSpaceCheck.of(home.folder()));
-      report(runCheck(MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster, embedded)));
+      report(
+          runCheck(
+              MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster, embedded)));
       report(OpenFilesCheck.ofThisProcess());
       report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster, embedded)));
       report(redis);

@@ -37,7 +37,13 @@ record MemoryCheck(long total, long available) {
     if (cluster.isPresent()) {
       String used = ByteSize.text(cluster.get().totalMemory());
       return DoctorFinding.ok(
-          NAME, "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster") + " uses " + used + " of " + ByteSize.text(total));
+          NAME,
+          "The running "
+              + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster")
+              + " uses "
+              + used
+              + " of "
+              + ByteSize.text(total));
     }
     String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
     return embedded ? forEmbeddedMode(found) : forCluster(found);
@@ -51,7 +57,9 @@ record MemoryCheck(long total, long available) {
           found + ", but training needs " + ByteSize.text(EMBEDDED),
           LARGEST_PROGRAMS);
     }
-    return DoctorFinding.ok(NAME, found + (available < SMALL_CLUSTER ? ", which is too little for a local cluster" : ""));
+    return DoctorFinding.ok(
+        NAME,
+        found + (available < SMALL_CLUSTER ? ", which is too little for a local cluster" : ""));
   }
 
   private DoctorFinding forCluster(String found) {

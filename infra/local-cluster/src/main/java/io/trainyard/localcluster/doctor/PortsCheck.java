@@ -37,13 +37,18 @@ final class PortsCheck {
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean embedded) {
     if (cluster.isPresent()) {
-      return DoctorFinding.ok(NAME, "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster") + " uses its own ports");
+      return DoctorFinding.ok(
+          NAME,
+          "The running "
+              + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster")
+              + " uses its own ports");
     }
     List<PlannedPort> wishes =
-        (embedded ? Topology.embedded() : Topology.standard()).services().stream()
-            .map(this::plannedPort)
-            .filter(plannedPort -> plannedPort.required() || request.preferDefaults())
-            .toList();
+        (embedded ? Topology.embedded() : Topology.standard())
+            .services().stream()
+                .map(this::plannedPort)
+                .filter(plannedPort -> plannedPort.required() || request.preferDefaults())
+                .toList();
     List<PlannedPort> taken = wishes.stream().filter(plannedPort -> !isFree(plannedPort)).toList();
     return taken.stream()
         .filter(PlannedPort::required)
@@ -86,8 +91,13 @@ final class PortsCheck {
         NAME,
         taken.stream().map(this::portAndHolder).collect(Collectors.joining(", "))
             + (taken.size() == 1 ? " is" : " are")
-            + " in use; " + (embedded ? "the master takes another port" : "the local cluster takes other ports"),
-        (embedded ? "trainyard --cluster embedded" : "trainyard") + " up --port " + first.service().name() + "=" + (first.port() + 10));
+            + " in use; "
+            + (embedded ? "the master takes another port" : "the local cluster takes other ports"),
+        (embedded ? "trainyard --cluster embedded" : "trainyard")
+            + " up --port "
+            + first.service().name()
+            + "="
+            + (first.port() + 10));
   }
 
   private DoctorFinding refused(PlannedPort plannedPort) {

@@ -22,7 +22,8 @@ final class RedisCheck {
     } catch (LocalClusterException e) {
       String sentence = String.valueOf(e.getMessage()).replaceFirst(";.*|\\.$", "");
       return embedded
-          ? DoctorFinding.warning(NAME, sentence + "; only a local cluster needs it", binary.installCommand())
+          ? DoctorFinding.warning(
+              NAME, sentence + "; only a local cluster needs it", binary.installCommand())
           : DoctorFinding.fails(NAME, sentence, binary.installCommand());
     }
   }

@@ -83,9 +83,12 @@ class CheckStatusesTest {
 
   @Test
   void theEmbeddedModeNeedsLessMemory() {
-    assertThat(new MemoryCheck(GB + GB / 2, GB).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.OK);
-    assertThat(new MemoryCheck(8 * GB, GB / 2).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.WARNING);
-    assertThat(new MemoryCheck(GB / 2, GB / 2).examine(Optional.empty(), true).status()).isEqualTo(CheckStatus.FAILS);
+    assertThat(new MemoryCheck(GB + GB / 2, GB).examine(Optional.empty(), true).status())
+        .isEqualTo(CheckStatus.OK);
+    assertThat(new MemoryCheck(8 * GB, GB / 2).examine(Optional.empty(), true).status())
+        .isEqualTo(CheckStatus.WARNING);
+    assertThat(new MemoryCheck(GB / 2, GB / 2).examine(Optional.empty(), true).status())
+        .isEqualTo(CheckStatus.FAILS);
   }
 
   @Test

@@ -1,17 +1,18 @@
 package io.trainyard.localcluster.mode;
 
-import java.time.Clock;
-import io.trainyard.localcluster.data.DataLayoutFingerprint;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.localcluster.Topology;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.List;
+import io.trainyard.localcluster.data.DataLayoutFingerprint;
+import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
-import io.trainyard.localcluster.data.LocalClusterFolder;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A home with real folders. */
 abstract class HomeFixture {
@@ -29,7 +30,8 @@ abstract class HomeFixture {
     return fill(LocalClusterFolder.of(home(), topology), topology, content);
   }
 
-  static LocalClusterFolder fill(LocalClusterFolder data, Topology topology, String content) throws IOException {
+  static LocalClusterFolder fill(LocalClusterFolder data, Topology topology, String content)
+      throws IOException {
     assertThat(data.prepare(DataLayoutFingerprint.of(topology), Clock.systemUTC())).isEmpty();
     Files.writeString(data.data().resolve("runs"), content);
     return data;
@@ -37,12 +39,16 @@ abstract class HomeFixture {
 
   /** What the next start would show. */
   String content() throws IOException {
-    return Files.readString(LocalClusterFolder.of(home(), mode().topology()).data().resolve("runs"));
+    return Files.readString(
+        LocalClusterFolder.of(home(), mode().topology()).data().resolve("runs"));
   }
 
   List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
-      return files.map(file -> file.getFileName().toString()).filter(name -> name.matches("box-.*|move.*")).toList();
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.matches("box-.*|move.*"))
+          .toList();
     }
   }
 }

@@ -1,19 +1,20 @@
 package io.trainyard.localcluster.mode;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.install.Installation;
-import java.nio.file.Files;
-import io.trainyard.localcluster.LocalCluster;
-import java.io.IOException;
 import io.trainyard.localcluster.port.RequestedPorts;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatCode;
-
+import java.io.IOException;
+import java.nio.file.Files;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class HomeModeTest extends HomeFixture {
   private static final long GB = 1_000_000_000L;
 
@@ -39,7 +40,8 @@ class HomeModeTest extends HomeFixture {
   void dataMovesOnlyIntoAnEmptyOtherModeWithAMaster() throws IOException {
     fill(Topology.embedded(), "");
 
-    assertThat(mode().plan(Topology.standard().withWorkers(3)).source()).isEqualTo(Topology.embedded());
+    assertThat(mode().plan(Topology.standard().withWorkers(3)).source())
+        .isEqualTo(Topology.embedded());
     assertThat(mode().plan(Topology.full()).source()).isEqualTo(Topology.embedded());
     assertThat(mode().plan(Topology.full()).notes()).isEmpty();
     assertThat(mode().plan(Topology.embedded()).source()).isNull();
@@ -62,9 +64,17 @@ class HomeModeTest extends HomeFixture {
     StartPlan plan = mode().plan(Topology.standard());
 
     assertThat(plan.source()).isNull();
-    assertThat(plan.notes()).singleElement().asString()
-        .contains("also has data of the embedded mode", "`trainyard --cluster embedded up`", "`trainyard up`");
-    assertThat(mode().plan().notes()).singleElement().asString().contains("also has data of the default local cluster");
+    assertThat(plan.notes())
+        .singleElement()
+        .asString()
+        .contains(
+            "also has data of the embedded mode",
+            "`trainyard --cluster embedded up`",
+            "`trainyard up`");
+    assertThat(mode().plan().notes())
+        .singleElement()
+        .asString()
+        .contains("also has data of the default local cluster");
   }
 
   @Test
@@ -74,13 +84,16 @@ class HomeModeTest extends HomeFixture {
     assertThat(remote.plan().topology()).isEqualTo(Topology.standard());
     assertThat(remote.plan().notes()).singleElement().asString().contains("network drive");
     assertThatCode(remote.plan()::check).doesNotThrowAnyException();
-    assertThatThrownBy(remote.plan(Topology.embedded())::check).hasMessageContaining("network drive").hasMessageContaining("TRAINYARD_HOME");
+    assertThatThrownBy(remote.plan(Topology.embedded())::check)
+        .hasMessageContaining("network drive")
+        .hasMessageContaining("TRAINYARD_HOME");
   }
 
   @ParameterizedTest
   @CsvSource({
     "/home, nfs4, true", "/Volumes/a, smbfs, true", "/a, fuse.sshfs, true", "/mnt/c, 9p, true",
-    "\\\\server\\ada, NTFS, true", "C:\\ada, NTFS, false", "/nfs, ext4, false", "/a, fuseblk, false",
+    "\\\\server\\ada, NTFS, true", "C:\\ada, NTFS, false", "/nfs, ext4, false",
+        "/a, fuseblk, false",
     "/a, apfs, false", "/a, overlay, false"
   })
   void recognisesNetworkDrives(String path, String fileSystem, boolean remote) {
@@ -91,8 +104,10 @@ class HomeModeTest extends HomeFixture {
   void aMoveNeedsSpaceForEachCopy() throws IOException {
     fill(Topology.embedded(), "x".repeat(1000));
 
-    assertThatCode(() -> mode().plan(Topology.standard()).check(GB + 2000)).doesNotThrowAnyException();
-    assertThatThrownBy(() -> mode().plan(Topology.full()).check(GB + 2000)).hasMessageContaining("free space");
+    assertThatCode(() -> mode().plan(Topology.standard()).check(GB + 2000))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> mode().plan(Topology.full()).check(GB + 2000))
+        .hasMessageContaining("free space");
     assertThatCode(() -> mode().plan().check(0)).doesNotThrowAnyException();
   }
 
@@ -100,13 +115,15 @@ class HomeModeTest extends HomeFixture {
   void aSharedClusterDoesNotMove() throws IOException {
     Files.createFile(fill(Topology.standard(), "").sharedClusterFile());
 
-    assertThatThrownBy(mode().plan(Topology.embedded())::check).hasMessageContaining("trainyard unshare");
+    assertThatThrownBy(mode().plan(Topology.embedded())::check)
+        .hasMessageContaining("trainyard unshare");
   }
 
   @Test
   void aFailedFirstStartLeavesTheHomeNewAndALaterOneKeepsTheData() throws IOException {
     RequestedPorts unknown = RequestedPorts.parse("kafka-7=9192");
-    ThrowingCallable start = () -> LocalCluster.start(home(), Topology.standard(), unknown, Installation.find());
+    ThrowingCallable start =
+        () -> LocalCluster.start(home(), Topology.standard(), unknown, Installation.find());
 
     assertThatThrownBy(start).hasMessageContaining("no such service");
     assertThat(mode().topology()).isEqualTo(Topology.embedded());

@@ -1,32 +1,37 @@
 package io.trainyard.localcluster.mode;
 
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
-import io.trainyard.localcluster.Topology;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import java.util.List;
-import io.trainyard.localcluster.data.FileTree;
-import java.io.IOException;
-import io.trainyard.localcluster.data.LocalClusterFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.MethodSource;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
 class MoveCommitTest extends HomeFixture {
   private static final int STEPS = 11;
   private static final int STEPS_TO_RECORD = 2;
 
   static Stream<Arguments> crashes() {
-    return IntStream.rangeClosed(0, STEPS).boxed()
-        .flatMap(done -> Stream.of(
-            Arguments.of(done, Topology.embedded(), Topology.standard()),
-            Arguments.of(done, Topology.full(), Topology.embedded())));
+    return IntStream.rangeClosed(0, STEPS)
+        .boxed()
+        .flatMap(
+            done ->
+                Stream.of(
+                    Arguments.of(done, Topology.embedded(), Topology.standard()),
+                    Arguments.of(done, Topology.full(), Topology.embedded())));
   }
 
   @ParameterizedTest
   @MethodSource("crashes")
-  void aCrashAfterAnyStepLeavesExactlyOneCopy(int done, Topology from, Topology to) throws IOException {
+  void aCrashAfterAnyStepLeavesExactlyOneCopy(int done, Topology from, Topology to)
+      throws IOException {
     // What a failed first start has left.
     FileTree.delete(fill(to, "nothing").data());
     crashAfter(done, from, to);
@@ -38,7 +43,9 @@ class MoveCommitTest extends HomeFixture {
 
     assertThat(mode().topology()).isEqualTo(expected);
     assertThat(content()).isEqualTo(expected.equals(from) ? "source" : "copy");
-    assertThat(names()).contains("box-" + expected.name()).isSubsetOf("box-" + expected.name(), "box-" + to.name());
+    assertThat(names())
+        .contains("box-" + expected.name())
+        .isSubsetOf("box-" + expected.name(), "box-" + to.name());
     assertThat(mode().plan(to).source()).isEqualTo(expected.equals(from) ? from : null);
   }
 

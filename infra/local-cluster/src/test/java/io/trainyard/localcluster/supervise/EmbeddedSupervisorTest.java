@@ -1,10 +1,11 @@
 package io.trainyard.localcluster.supervise;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.localcluster.Topology;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class EmbeddedSupervisorTest extends SupervisorFixture {
   @Override
