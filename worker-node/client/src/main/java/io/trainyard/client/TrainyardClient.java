@@ -36,16 +36,27 @@ public final class TrainyardClient {
   }
 
   TrainyardClient(ClientConfig config, Timer timer, NodeCheck check) {
-    HttpClient http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(config.connectTimeout())
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .build();
+    this(config, timer, check, new Calls(http(config), config, check));
+  }
+
+  private TrainyardClient(ClientConfig config, Timer timer, NodeCheck check, Calls calls) {
     this.config = config;
     this.check = check;
-    this.calls = new Calls(http, config, check);
+    this.calls = calls;
     this.timer = timer;
+  }
+
+  private static HttpClient http(ClientConfig config) {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(config.connectTimeout())
+        .followRedirects(HttpClient.Redirect.NEVER)
+        .build();
+  }
+
+  /** Returns a client like this one that sends this name in the header User-Agent. */
+  public TrainyardClient withUserAgent(String name) {
+    return new TrainyardClient(config, timer, check, calls.withUserAgent(name));
   }
 
   /**

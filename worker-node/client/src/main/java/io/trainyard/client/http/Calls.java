@@ -28,6 +28,7 @@ public final class Calls {
   private final HttpClient http;
   private final ClientConfig config;
   private final NodeCheck check;
+  private final @Nullable String userAgent;
   private final AtomicInteger newest = new AtomicInteger();
 
   public Calls(HttpClient http, ClientConfig config) {
@@ -36,9 +37,19 @@ public final class Calls {
 
   /** Sends requests only to nodes that pass the check. */
   public Calls(HttpClient http, ClientConfig config, NodeCheck check) {
+    this(http, config, check, null);
+  }
+
+  private Calls(HttpClient http, ClientConfig config, NodeCheck check, @Nullable String userAgent) {
+    this.userAgent = userAgent;
     this.http = http;
     this.config = config;
     this.check = check;
+  }
+
+  /** The same calls with this value in the header User-Agent. */
+  public Calls withUserAgent(String name) {
+    return new Calls(http, config, check, name);
   }
 
   /**
@@ -142,8 +153,9 @@ public final class Calls {
   }
 
   private <T> HttpResponse<T> send(Call call, URI node, BodyHandler<T> handler) throws IOException {
+    Call named = userAgent == null ? call : call.header("User-Agent", userAgent);
     try {
-      return http.send(call.at(node, config.token(), config.callTimeout()), handler);
+      return http.send(named.at(node, config.token(), config.callTimeout()), handler);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TrainyardException(

@@ -3,6 +3,7 @@ package io.trainyard.node.http;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.UserAgents;
 import io.trainyard.node.metrics.MetricNames;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
@@ -46,5 +47,15 @@ public final class HttpMetrics {
         .tag("status", sent ? Integer.toString(context.response().getStatusCode()) : "cut")
         .register(registry)
         .record(nanos, TimeUnit.NANOSECONDS);
+    boolean predicts = route == Route.MODEL_PREDICT || route == Route.MODEL_PREDICTIONS;
+    if (predicts && sent && context.response().getStatusCode() == 200) {
+      countPrediction(context.request().getHeader("User-Agent"));
+    }
+  }
+
+  /** A window that closes leaves the master running if other programs use it. */
+  private void countPrediction(@Nullable String userAgent) {
+    String client = UserAgents.DESKTOP.equals(userAgent) ? "desktop" : "other";
+    registry.counter(MetricNames.HTTP_PREDICTIONS, "client", client).increment();
   }
 }

@@ -70,6 +70,9 @@ public final class MetricNames {
   /** Time to answer a request, by route, method and status. */
   public static final String HTTP_REQUESTS = "trainyard.http.requests";
 
+  /** Answered requests for predictions, by client: desktop or other. */
+  public static final String HTTP_PREDICTIONS = "trainyard.http.predictions";
+
   /** Open connections. */
   public static final String HTTP_CONNECTIONS = "trainyard.http.connections";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
+import io.trainyard.contract.api.UserAgents;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.codec.Json;
@@ -199,6 +200,29 @@ class MasterRoutesTest extends MasterRoutesFixture {
         .contains("trainyard_http_connections")
         .contains("trainyard_http_rejected_total{pool=\"calls\"}")
         .doesNotContain("some-run", "made/up");
+  }
+
+  @Test
+  void answeredPredictionsAreCountedForTheWindowAndForOthers() throws Exception {
+    predict(UserAgents.DESKTOP, "{\"item\":[1]}", 200);
+    predict("curl", "{", 400);
+    assertThat(node.get("/metrics").body())
+        .contains("trainyard_http_predictions_total{client=\"desktop\"} 1.0")
+        .doesNotContain("client=\"other\"");
+
+    predict("curl", "{\"item\":[1]}", 200);
+    assertThat(node.get("/metrics").body())
+        .contains("trainyard_http_predictions_total{client=\"other\"} 1.0");
+  }
+
+  private void predict(String userAgent, String item, int status) throws Exception {
+    HttpResponse<String> answer =
+        node.send(
+            node.request("/api/v1/models/m/predict")
+                .header("User-Agent", userAgent)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(item)));
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
   }
 
   @Test
