@@ -1,9 +1,12 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,17 +55,21 @@ public final class ActiveClusterFinder implements ClusterFinder {
 
   @Override
   public boolean isStopping(DesktopSettings settings) {
-    if (settings.cluster() != null) {
-      return false;
-    }
+    return settings.cluster() == null && phase().filter(now -> !now.isAlive()).isPresent();
+  }
+
+  @Override
+  public ConnectionState.NoCluster absence() {
+    boolean starting = phase().filter(LocalClusterPhase.STARTING::equals).isPresent();
+    return new ConnectionState.NoCluster(HomeMode.of(home.active()).topology(), starting);
+  }
+
+  private Optional<LocalClusterPhase> phase() {
     try {
-      return new SupervisorClient(home.active())
-          .status()
-          .filter(status -> !status.phase().isAlive())
-          .isPresent();
+      return new SupervisorClient(home.active()).status().map(LocalClusterStatus::phase);
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("The supervisor did not answer");
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.desktop.cluster;
 
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.api.UserAgents;
 import io.trainyard.desktop.home.SavedCluster;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
@@ -50,8 +51,15 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
     }
   }
 
+  /** Whether the two differ at most in their workers. */
+  boolean hasSameMaster(ClusterAddress other) {
+    return name.equals(other.name)
+        && token.equals(other.token)
+        && nodes.get(0).equals(other.nodes.get(0));
+  }
+
   public TrainyardClient client() {
-    return clientFor(nodes);
+    return clientFor(nodes).withUserAgent(UserAgents.DESKTOP);
   }
 
   /** A client that asks only this node, for its own state. */

@@ -2,6 +2,7 @@ package io.trainyard.desktop.cluster;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
@@ -47,6 +48,18 @@ public record ClusterSnapshot(
 
   public Optional<RunView> run(String runId) {
     return runs.stream().filter(run -> run.runId().equals(runId)).findFirst();
+  }
+
+  public boolean isEmbedded() {
+    return cluster != null && Health.EMBEDDED.equals(cluster.health().mode());
+  }
+
+  /** Whether no worker runs only because there is no work. */
+  public boolean hasWorkerOnDemand() {
+    return cluster != null
+        && isEmbedded()
+        && cluster.workers().isEmpty()
+        && cluster.problems().stream().noneMatch(check -> check.name().equals("workers"));
   }
 
   public List<String> lostWorkers() {

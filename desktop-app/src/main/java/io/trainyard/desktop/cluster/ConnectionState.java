@@ -1,12 +1,18 @@
 package io.trainyard.desktop.cluster;
 
+import io.trainyard.localcluster.Topology;
 import java.time.Instant;
 
 /** The state of the connection to a cluster. */
 public sealed interface ConnectionState {
 
-  /** No cluster is selected or running. */
-  record NoCluster() implements ConnectionState {}
+  /**
+   * This computer is selected, and no master runs on it.
+   *
+   * @param topology what its home has
+   * @param starting whether a start is under way, which may first move the data
+   */
+  record NoCluster(Topology topology, boolean starting) implements ConnectionState {}
 
   /** A state of a selected cluster. */
   sealed interface OfCluster extends ConnectionState {

@@ -1,35 +1,45 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.download.Download;
-import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
-import io.trainyard.localcluster.control.StatusWatch;
+import io.trainyard.localcluster.control.LocalStart;
+import io.trainyard.localcluster.control.StartFailedException;
 import io.trainyard.localcluster.control.SupervisorClient;
-import io.trainyard.localcluster.control.SupervisorLauncher;
-import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
+import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
-import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Starts, changes and stops the local cluster through its supervisor. Its calls block, so use it in
- * tasks.
+ * Starts, changes and stops the embedded mode or the local cluster through its supervisor. Its
+ * calls block, so use it in tasks. Thread-safe.
  */
 public final class LocalClusterControl {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int LAUNCH_SECONDS = 20;
 
   private final TrainyardHome home;
   private final Map<String, String> environment;
+
+  /** Ends when the supervisor that this window has launched last answers; null before the first. */
+  private volatile @Nullable CountDownLatch launch;
+
+  private volatile @Nullable Boolean stopOnLeaving;
+  private boolean left;
 
   public LocalClusterControl(TrainyardHome home, Map<String, String> environment) {
     this.home = home;
@@ -46,66 +56,141 @@ public final class LocalClusterControl {
     return supervisor().status();
   }
 
+  /** Whether the window starts this home without a question. Looks only at a few file names. */
+  public boolean startsUnasked() {
+    return HomeMode.of(home.active()).topology().isEmbedded();
+  }
+
+  /** Starts the embedded mode before there is a window, if this home has that mode. */
+  public void startEarly() {
+    try {
+      if (startsUnasked()) {
+        var unused = start(StartIntent.HOME, (bytes, of) -> {}, status -> {});
+      }
+    } catch (IOException | LocalClusterException e) {
+      log().atDebug().setCause(e).log("The early start failed; the window will say why");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /**
-   * Starts the local cluster and returns when it is ready. Cancelling the task does not stop the
-   * cluster.
+   * Returns when the wanted mode is ready. An interrupt does not stop the start.
    *
    * @param onJavaDownload is called only if this computer lacks the Java for Cassandra
    * @param onStatus receives each status on this thread
    * @throws LocalClusterException with a sentence for users if the start failed
    */
   public LocalClusterStatus start(
-      boolean full,
-      TaskProgressReporter progress,
-      Download.Progress onJavaDownload,
-      Consumer<LocalClusterStatus> onStatus)
+      StartIntent intent, Download.Progress onJavaDownload, Consumer<LocalClusterStatus> onStatus)
       throws IOException, InterruptedException {
-    Optional<LocalClusterStatus> now = supervisor().status();
-    if (now.isPresent() && !now.get().phase().isAlive()) {
-      supervisor().process().ifPresent(ending -> ending.onExit().join());
-      now = Optional.empty();
+    RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
+    StartListener listener = new StartListener(onJavaDownload, onStatus);
+    try {
+      return new LocalStart(intent.options(home.active(), ports), environment, listener)
+          .awaitReady(Map.of());
+    } catch (StartFailedException e) {
+      throw new LocalClusterException(e.getMessage() + "\n" + String.join("\n", e.excerpt()), e);
+    } finally {
+      listener.answered.countDown();
     }
-    if (now.isEmpty()) {
-      Topology topology = full ? Topology.full() : Topology.standard();
-      RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
-      SupervisorOptions options = SupervisorOptions.of(home.active(), topology, ports);
-      SystemRequirements.prepare(options.topology(), environment, onJavaDownload);
-      new SupervisorLauncher(options).start(Map.of());
-    }
-    return awaitReady(progress, onStatus);
   }
 
-  private LocalClusterStatus awaitReady(
-      TaskProgressReporter progress, Consumer<LocalClusterStatus> onStatus)
-      throws IOException, InterruptedException {
-    StatusWatch watch = supervisor().watch();
-    while (!progress.isCancelled()) {
-      LocalClusterStatus now =
-          watch
-              .next(POLL_INTERVAL)
-              .orElseThrow(
-                  () ->
-                      new LocalClusterException(
-                          "The supervisor stopped before the cluster was ready; see "
-                              + home.supervisorLog()
-                              + "."));
-      onStatus.accept(now);
-      long up = now.services().stream().filter(ServiceStatus::isUp).count();
-      progress.report(
-          now.services().isEmpty()
-              ? TaskProgressReporter.UNKNOWN
-              : (double) up / now.services().size(),
-          "");
-      if (now.phase() == LocalClusterPhase.READY) {
-        return now;
-      }
-      if (now.phase() == LocalClusterPhase.FAILED) {
-        new LocalClusterShutdown(supervisor()).requestShutdown();
-        String lines = String.join("\n", now.excerpt());
-        throw new LocalClusterException(now.failure() + (lines.isBlank() ? "" : "\n" + lines));
+  private final class StartListener implements LocalStart.Listener {
+    private final CountDownLatch answered = new CountDownLatch(1);
+    private final Download.Progress onJavaDownload;
+    private final Consumer<LocalClusterStatus> onStatus;
+
+    StartListener(Download.Progress onJavaDownload, Consumer<LocalClusterStatus> onStatus) {
+      this.onJavaDownload = onJavaDownload;
+      this.onStatus = onStatus;
+    }
+
+    @Override
+    public void downloadingJava(long bytes, long of) {
+      onJavaDownload.received(bytes, of);
+    }
+
+    @Override
+    public void launching(StartPlan plan) {
+      synchronized (LocalClusterControl.this) {
+        if (left) {
+          throw new LocalClusterException("The window has been closed.");
+        }
+        launch = answered;
       }
     }
-    throw new InterruptedException();
+
+    @Override
+    public void status(LocalClusterStatus now) {
+      answered.countDown();
+      onStatus.accept(now);
+    }
+  }
+
+  /** Who needs what this window has started. */
+  public LocalUse use() throws IOException, InterruptedException {
+    Optional<LocalClusterStatus> own = ownStatus();
+    if (own.isEmpty()) {
+      return LocalUse.NOT_OURS;
+    } else if (own.get().phase() == LocalClusterPhase.STARTING) {
+      // Nothing trains yet, and a move can be repeated.
+      return LocalUse.IDLE;
+    }
+    return new ActiveClusterFinder(home, "")
+        .find(DesktopSettings.DEFAULTS)
+        .map(address -> LocalUse.of(address.client()))
+        .orElse(LocalUse.UNKNOWN);
+  }
+
+  /** A cluster with other computers is not the window's alone. */
+  private Optional<LocalClusterStatus> ownStatus() throws IOException, InterruptedException {
+    CountDownLatch latest = launch;
+    if (latest == null) {
+      return Optional.empty();
+    }
+    var unused = latest.await(LAUNCH_SECONDS, TimeUnit.SECONDS);
+    return status()
+        .filter(now -> now.wasStartedByThisProcess() && now.phase().isAlive() && !isJoined(now))
+        .filter(now -> now.services().stream().noneMatch(one -> one.kind() == ServiceKind.GATEWAY));
+  }
+
+  /** Whether it only has workers for the cluster of another computer. */
+  public static boolean isJoined(LocalClusterStatus status) {
+    return status.topology().equals(Topology.joined(0).name());
+  }
+
+  /** Sets the user's answer, which {@link #leave} carries out. */
+  public void stopOnLeaving(boolean stop) {
+    stopOnLeaving = stop;
+  }
+
+  /**
+   * Stops what this window has started, if the user has said so or nobody needs it. Asks nothing,
+   * does not wait for the end, and does nothing the second time.
+   */
+  public void leave() {
+    synchronized (this) {
+      if (left) {
+        return;
+      }
+      left = true;
+    }
+    try {
+      Boolean answer = stopOnLeaving;
+      if (answer == null ? use() == LocalUse.IDLE : answer && ownStatus().isPresent()) {
+        new LocalClusterShutdown(supervisor()).requestShutdown();
+      }
+    } catch (IOException | LocalClusterException e) {
+      log().atWarn().setCause(e).log("The services keep running; `trainyard down` stops them");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** No field, because the main thread creates this object and must not wait for the logging. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(LocalClusterControl.class);
   }
 
   /** Starts another worker; returns before it is ready. */

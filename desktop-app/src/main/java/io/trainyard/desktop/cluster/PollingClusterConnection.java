@@ -182,7 +182,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       Optional<ClusterAddress> found = discovery.find(settings.get());
       boolean up = lastState instanceof ConnectionState.Connected;
       if (found.isEmpty()) {
-        clusterStopped(new ConnectionState.NoCluster());
+        clusterStopped(discovery.absence());
       } else if (!up && discovery.isStopping(settings.get())) {
         clusterStopped(new ConnectionState.Stopping(found.get().name()));
       } else {
@@ -200,7 +200,10 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   }
 
   private void connectTo(ClusterAddress found) {
-    if (found.equals(address)) {
+    ClusterAddress before = address;
+    if (before != null && before.hasSameMaster(found)) {
+      // Workers come and go, in the embedded mode with each run.
+      address = found;
       return;
     }
     disconnect();

@@ -51,6 +51,16 @@ public final class DesktopSettingsStore {
     }
   }
 
+  /** Whether the file selects another cluster than that of this computer. For any thread. */
+  public static boolean selectsSavedCluster(Path file) {
+    try {
+      return Files.exists(file) && Json.tree(Files.readAllBytes(file)).hasNonNull("cluster");
+    } catch (IOException e) {
+      // As in open, which reports it.
+      return false;
+    }
+  }
+
   /** Reads the file. If it is missing, damaged or from a newer version, the defaults apply. */
   public static DesktopSettingsStore open(Path file, TaskRunner tasks) {
     if (!Files.exists(file)) {

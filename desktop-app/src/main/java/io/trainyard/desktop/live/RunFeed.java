@@ -231,7 +231,7 @@ final class RunFeed implements LiveFeeds.Feed {
     try (RunFollower follower = openStream(client, end)) {
       while (direct == null && !isClosed()) {
         direct = location == null ? null : brokers.open(location, BROKER_RETRY_TIMEOUT);
-        if (direct == null && (awaitEnd(follower) || canBeCompleted())) {
+        if (direct == null && (awaitEnd(follower, client) || canBeCompleted())) {
           // The next step loads from the history what the stream did not deliver.
           return false;
         }
@@ -275,11 +275,13 @@ final class RunFeed implements LiveFeeds.Feed {
     }
   }
 
-  private boolean awaitEnd(RunFollower follower) throws InterruptedException {
+  /** The stream also ends with its client: after a switch of the mode, there may be brokers. */
+  private boolean awaitEnd(RunFollower follower, TrainyardClient client)
+      throws InterruptedException {
     long until = System.nanoTime() + brokerRetryInterval.toNanos();
     boolean ended = false;
     while (!ended && !isClosed() && System.nanoTime() < until) {
-      ended = follower.awaitEnd(POLL).isPresent();
+      ended = follower.awaitEnd(POLL).isPresent() || !client.equals(cluster.get());
     }
     return ended;
   }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.StartIntent;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,11 +21,11 @@ public interface Navigation {
   /** Opens the New training page with this dataset selected. */
   void trainOn(String dataset);
 
-  /** Uploads files or folders and shows what they contain. Starts a cluster if none is running. */
+  /** Uploads files or folders and shows what they contain. Starts Trainyard if it is stopped. */
   void addData(List<Path> files);
 
-  /** Starts a cluster on this computer and shows the progress. */
-  void startLocalCluster();
+  /** Starts Trainyard on this computer, or switches its mode, and shows the progress. */
+  void startLocal(StartIntent intent);
 
   /** Opens the New training page to clone this run with changed settings. */
   void cloneWithEdits(RunView run);

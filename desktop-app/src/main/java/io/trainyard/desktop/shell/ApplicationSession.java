@@ -43,11 +43,12 @@ record ApplicationSession(
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationSession.class);
   private static final String FILE = "desktop.json";
 
-  /**
-   * Does the slow part of {@link #open} ahead, from any thread; loading this class starts logging.
-   */
-  static void prepare() {
-    DesktopSettingsStore.prepare();
+  /** Whether the window will show this computer. For any thread, before {@link #open}. */
+  static boolean selectsThisComputer(TrainyardHome home, Map<String, String> environment) {
+    String chosen = environment.getOrDefault(ClusterKind.VARIABLE, "");
+    return chosen.isEmpty()
+        ? !DesktopSettingsStore.selectsSavedCluster(home.folder().resolve(FILE))
+        : !chosen.equalsIgnoreCase(ClusterKind.COMPOSE.name());
   }
 
   /**
@@ -55,7 +56,8 @@ record ApplicationSession(
    *
    * @param browser opens a web page
    */
-  static ApplicationSession open(Map<String, String> environment, Consumer<String> browser) {
+  static ApplicationSession open(
+      Map<String, String> environment, LocalClusterControl localCluster, Consumer<String> browser) {
     TrainyardHome home = TrainyardHome.open(environment);
     UiThread ui = new UiThread();
     TaskRunner tasks = new TaskRunner(ui);
@@ -76,7 +78,7 @@ record ApplicationSession(
         preferences,
         connection,
         live,
-        new LocalClusterControl(home, environment),
+        localCluster,
         compose,
         browser,
         new ActiveTheme(theme == null ? Theme.DARK : theme),
@@ -86,7 +88,8 @@ record ApplicationSession(
   /** Selects the cluster that the command line names; otherwise the last one stays selected. */
   private static void choose(
       String cluster, DesktopSettingsStore preferences, ComposeControl compose) {
-    if (cluster.equalsIgnoreCase(ClusterKind.BOX.name())) {
+    if (cluster.equalsIgnoreCase(ClusterKind.BOX.name())
+        || cluster.equalsIgnoreCase(ClusterKind.EMBEDDED.name())) {
       preferences.change(now -> now.withCluster(null));
     } else if (cluster.equalsIgnoreCase(ClusterKind.COMPOSE.name())) {
       compose

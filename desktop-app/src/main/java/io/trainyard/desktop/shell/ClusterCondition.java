@@ -2,6 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.StatusTone;
@@ -21,8 +22,9 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
   static ClusterCondition of(PageContext context) {
     Translations texts = context.texts();
     ConnectionState state = context.connection().state().get();
-    ClusterView view = context.connection().snapshot().get().cluster();
-    if (state instanceof ConnectionState.NoCluster) {
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    ClusterView view = snapshot.cluster();
+    if (state instanceof ConnectionState.NoCluster none && !none.starting()) {
       return of(texts, StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));
     } else if (state instanceof ConnectionState.Stopping) {
       return of(texts, StatusTone.NEUTRAL, "stopping", texts.get("shell.stopping"));
@@ -33,17 +35,22 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
       return of(texts, StatusTone.DANGER, "lost", texts.get("shell.lastAnswer", age));
     }
     return state instanceof ConnectionState.Connected && view != null
-        ? connected(texts, view)
+        ? connected(texts, view, snapshot.isEmbedded())
         : of(texts, StatusTone.NEUTRAL, "connecting", texts.get("shell.connecting"));
   }
 
-  private static ClusterCondition connected(Translations texts, ClusterView view) {
+  private static ClusterCondition connected(
+      Translations texts, ClusterView view, boolean embedded) {
     Health.State state = view.overallState();
     String facts =
         ServiceProblems.plain(texts, view).stream()
             .min(Comparator.comparing(problem -> problem.tone() != StatusTone.DANGER))
             .map(ServiceProblems.Entry::title)
-            .orElseGet(() -> texts.get("shell.clusterFacts", view.workers().size()));
+            .orElseGet(
+                () ->
+                    embedded
+                        ? texts.get("shell.embedded")
+                        : texts.get("shell.clusterFacts", view.workers().size()));
     return of(texts, StatusTone.of(state), state.name().toLowerCase(Locale.ROOT), facts);
   }
 

@@ -1,8 +1,13 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.cluster.StartIntent;
+import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.theme.StyleSheets;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.application.Application;
 import javafx.stage.Stage;
@@ -10,23 +15,50 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts and stops the control center as a JavaFX application. */
 public final class DesktopApp extends Application {
+  /** JavaFX creates the application itself, and passes nothing to it. */
+  private static @Nullable LocalClusterControl prepared;
+
   private final Map<String, String> environment;
+  private final LocalClusterControl localCluster;
   private @Nullable ApplicationSession session;
   private @Nullable MainWindow window;
 
-  /** Called by JavaFX. */
+  /** Called by JavaFX, after {@link #prepare}. */
   public DesktopApp() {
-    this(System.getenv());
+    this(System.getenv(), Objects.requireNonNull(prepared));
   }
 
   /** Uses these environment variables. */
   public DesktopApp(Map<String, String> environment) {
-    this.environment = Map.copyOf(environment);
+    this(environment, new LocalClusterControl(TrainyardHome.open(environment), environment));
   }
 
-  /** Sets up logging and JSON on another thread, which can work while JavaFX starts. */
+  private DesktopApp(Map<String, String> environment, LocalClusterControl localCluster) {
+    this.environment = Map.copyOf(environment);
+    this.localCluster = localCluster;
+  }
+
+  /** Starts the embedded mode, logging and JSON on other threads, while JavaFX starts. */
   public static void prepare() {
-    Thread thread = new Thread(ApplicationSession::prepare, "prepare");
+    Map<String, String> environment = System.getenv();
+    TrainyardHome home = TrainyardHome.open(environment);
+    LocalClusterControl control = new LocalClusterControl(home, environment);
+    prepared = control;
+    // After SIGTERM, JavaFX does not call stop.
+    Runtime.getRuntime().addShutdownHook(new Thread(control::leave, "leave"));
+    inBackground(
+        "start",
+        () -> {
+          if (!StartupRehearsal.isRequested()
+              && ApplicationSession.selectsThisComputer(home, environment)) {
+            control.startEarly();
+          }
+        });
+    inBackground("prepare", DesktopSettingsStore::prepare);
+  }
+
+  private static void inBackground(String name, Runnable work) {
+    Thread thread = new Thread(work, name);
     thread.setDaemon(true);
     thread.start();
   }
@@ -35,7 +67,8 @@ public final class DesktopApp extends Application {
   public void start(Stage stage) {
     StyleSheets.loadFonts();
     ApplicationSession opened =
-        ApplicationSession.open(environment, page -> getHostServices().showDocument(page));
+        ApplicationSession.open(
+            environment, localCluster, page -> getHostServices().showDocument(page));
     session = opened;
     // The first answer of the cluster can then be there for the first frame.
     opened.connection().start();
@@ -47,10 +80,12 @@ public final class DesktopApp extends Application {
     pictures.ifPresent(folder -> new Screenshots(main, stage, opened, folder).start());
     if (StartupRehearsal.isRequested()) {
       new StartupRehearsal(main).next();
+    } else if (opened.preferences().get().cluster() == null && localCluster.startsUnasked()) {
+      main.layout().startLocal(StartIntent.HOME);
     }
   }
 
-  /** Closes only the window; runs continue. */
+  /** Closes the window, and stops what it has started unless that is still needed. */
   @Override
   public void stop() {
     if (window != null) {
@@ -59,5 +94,6 @@ public final class DesktopApp extends Application {
     if (session != null) {
       session.close();
     }
+    localCluster.leave();
   }
 }

@@ -43,6 +43,7 @@ final class MainWindow {
     stage.setMinWidth(MIN_WIDTH);
     stage.setMinHeight(MIN_HEIGHT);
     stage.setScene(scene);
+    stage.setOnCloseRequest(new WindowClosing(stage, session));
     layout.bindKeys(scene);
     new ShortenedTextTooltips().follow(scene);
     StyleSheets.apply(scene, session.activeTheme().theme().get());

@@ -25,11 +25,11 @@ final class Pages implements AutoCloseable {
   private final Map<PageName, Page> created = new EnumMap<>(PageName.class);
   private final PageContext context;
   private final ApplicationSession session;
-  private final Supplier<Node> startCard;
+  private final Supplier<Node> otherClusters;
   private @Nullable SelectedRunsPage run;
 
-  Pages(PageContext context, ApplicationSession session, Supplier<Node> startCard) {
-    this.startCard = startCard;
+  Pages(PageContext context, ApplicationSession session, Supplier<Node> otherClusters) {
+    this.otherClusters = otherClusters;
     this.context = context;
     this.session = session;
   }
@@ -47,7 +47,7 @@ final class Pages implements AutoCloseable {
       case DATASETS -> new DatasetsPage(context);
       case MODELS -> new ModelsPage(context);
       case SERVICES ->
-          new ServicesPage(context, session.localCluster(), session.browser(), startCard.get());
+          new ServicesPage(context, session.localCluster(), session.browser(), otherClusters.get());
       case SEARCHES -> new SearchesPage(context);
       case SETTINGS -> new SettingsPage(context, session.home());
     };

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
@@ -89,9 +90,7 @@ final class WindowContent implements Navigation, AutoCloseable {
         new Pages(
             context,
             session,
-            () ->
-                new ClusterStartCard(
-                    context, () -> startLocal(true), () -> start(this::startContainers)));
+            () -> new OtherClustersCard(context, () -> start(this::startContainers)));
     side = new SideBar(context, notifications.node());
     search = new QuickSearch(context, this::focusContent);
     top = new TopBar(texts, search::open, () -> open(PageName.TRAINING));
@@ -103,7 +102,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     lostBanner = new ConnectionLostBanner(context);
     notifier = new RunEndNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
-    waitingAction = new WaitingAction(session.connection(), this::startLocalCluster);
+    waitingAction = new WaitingAction(session.connection(), () -> startLocal(StartIntent.HOME));
     build();
     bind();
   }
@@ -129,9 +128,20 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   private void bind() {
-    session.connection().state().addListener((o, before, now) -> connectionChanged());
+    session.connection().state().addListener((o, before, now) -> stateChanged(now));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
     refreshTimer.play();
+    stateChanged(session.connection().state().get());
+  }
+
+  private void stateChanged(ConnectionState state) {
+    if (state instanceof ConnectionState.NoCluster none) {
+      welcome.stopped(none.topology());
+      if (none.starting() && welcome.offersStart()) {
+        // A command starts it, or moves its data: this joins that start.
+        welcome.start(StartIntent.HOME);
+      }
+    }
     connectionChanged();
   }
 
@@ -228,12 +238,8 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   @Override
-  public void startLocalCluster() {
-    startLocal(false);
-  }
-
-  private void startLocal(boolean full) {
-    start(() -> welcome.start(full));
+  public void startLocal(StartIntent intent) {
+    start(() -> welcome.start(intent));
   }
 
   /** Shows the progress of a start, or of the one that is under way. */
@@ -309,7 +315,9 @@ final class WindowContent implements Navigation, AutoCloseable {
   /** Without a cluster most pages have nothing to show, so this shows how to get one. */
   private Node withCluster(Page page) {
     ConnectionState state = session.connection().state().get();
-    if (state instanceof ConnectionState.NoCluster || welcome.isBusy()) {
+    if (state instanceof ConnectionState.NoCluster
+        || welcome.isBusy()
+        || welcome.showsFailedSwitch()) {
       return welcome.node();
     } else if (session.connection().snapshot().get().cluster() != null) {
       return page.node();
@@ -325,7 +333,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   private void connectionChanged() {
     if (session.connection().state().get() instanceof ConnectionState.Connected) {
-      welcome.clearFailure();
+      welcome.connected();
       openPageOfStartedCluster();
     }
     updateContent();
@@ -336,10 +344,13 @@ final class WindowContent implements Navigation, AutoCloseable {
   private void refresh() {
     ConnectionState state = session.connection().state().get();
     content.getStyleClass().remove("stale");
-    if (state instanceof ConnectionState.Lost && currentPage() != PageName.SETTINGS) {
+    if (state instanceof ConnectionState.Lost
+        && currentPage() != PageName.SETTINGS
+        && !welcome.isBusy()) {
       content.getStyleClass().add("stale");
     }
-    banner.getChildren().setAll(lostBanner.nodes(state));
+    // A switch of the mode stops the master on purpose.
+    banner.getChildren().setAll(welcome.isBusy() ? List.of() : lostBanner.nodes(state));
     status.refresh();
     side.refresh();
     updateContent();

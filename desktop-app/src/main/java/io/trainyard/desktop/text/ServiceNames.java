@@ -7,13 +7,15 @@ public final class ServiceNames {
   private ServiceNames() {}
 
   /**
-   * Only "workers" is translated; the others are proper names.
+   * Proper names are not translated.
    *
    * @param name the name in the health report of the cluster
    */
   public static String title(Translations texts, String name) {
-    return name.equals("workers")
-        ? texts.get("services.workers")
-        : name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    return switch (name) {
+      case "workers" -> texts.get("services.workers");
+      case "storage" -> texts.get("health.name.storage");
+      default -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    };
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Golden;
@@ -12,7 +13,9 @@ import io.trainyard.desktop.cluster.ConnectionState.NoCluster;
 import io.trainyard.desktop.cluster.ConnectionState.Stopping;
 import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.localcluster.Topology;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +52,7 @@ class PollingClusterConnectionTest {
 
     assertThat(master.requests()).isEmpty();
     cluster.running = false;
-    assertThat(stateAfterPoll()).isEqualTo(new NoCluster());
+    assertThat(stateAfterPoll()).isEqualTo(cluster.absence());
   }
 
   @Test
@@ -76,6 +79,20 @@ class PollingClusterConnectionTest {
     assertThat(stateAfterPoll()).isEqualTo(new Stopping(NAME));
   }
 
+  @Test
+  void aWorkerThatStartsDoesNotEmptyTheWindow() throws Exception {
+    serve("UP");
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+
+    cluster.nodes = List.of(master.address(), master.address().resolve("/worker"));
+    connection.refresh();
+    await().until(() -> connection.address().map(at -> at.nodes().size()).orElse(0) == 2);
+    cluster.running = false;
+    connection.refresh();
+
+    assertThat(states.poll(30, TimeUnit.SECONDS)).isEqualTo(cluster.absence());
+  }
+
   private void serve(String health) throws IOException {
     ObjectNode view = (ObjectNode) Json.tree(Golden.answer(Route.CLUSTER).orElseThrow());
     view.withObject("/health").put("status", health);
@@ -97,6 +114,7 @@ class PollingClusterConnectionTest {
   private final class LocalCluster implements ClusterFinder {
     private volatile boolean running = true;
     private volatile boolean stopping;
+    private volatile List<URI> nodes = List.of(master.address());
 
     @Override
     public String localClusterName() {
@@ -106,13 +124,18 @@ class PollingClusterConnectionTest {
     @Override
     public Optional<ClusterAddress> find(DesktopSettings settings) {
       return running
-          ? Optional.of(new ClusterAddress(NAME, List.of(master.address()), "token", null))
+          ? Optional.of(new ClusterAddress(NAME, nodes, "token", null))
           : Optional.empty();
     }
 
     @Override
     public boolean isStopping(DesktopSettings settings) {
       return stopping;
+    }
+
+    @Override
+    public NoCluster absence() {
+      return new NoCluster(Topology.embedded(), /* starting= */ false);
     }
   }
 }

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
@@ -56,9 +57,11 @@ class RunFeedTest {
   private final Brokers brokers = new Brokers();
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final List<FeedStatus> statuses = new CopyOnWriteArrayList<>();
+  private volatile TrainyardClient client = master.client();
+  private volatile Object view = "";
   private final RunFeed feed =
       new RunFeed(
-          master::client,
+          () -> this.client,
           "r",
           new FeedDeduplicator(new RecordingListener(), statuses::add, Clock.systemUTC()),
           brokers::at,
@@ -68,13 +71,13 @@ class RunFeedTest {
 
   @BeforeEach
   void serve() throws IOException {
-    byte[] cluster = Golden.answer(Route.CLUSTER).orElseThrow();
+    view = Json.tree(Golden.answer(Route.CLUSTER).orElseThrow());
     master
         .on(RUN, SampleRuns.run("r", RunState.RUNNING))
         .onEach(RUN + "/metrics", () -> history)
         .on(RUN + "/logs", new LogHistory("r", List.of(), true))
         .on("/api/v1/kafka/client", new KafkaClientSettings(Map.of()))
-        .on("/api/v1/cluster", Json.read(cluster, ClusterView.class));
+        .onEach("/api/v1/cluster", () -> view);
   }
 
   @AfterEach
@@ -106,6 +109,25 @@ class RunFeedTest {
     brokers.batches.add(points(1, 2));
     brokers.batches.add(points(3, 5));
     brokers.answer = true;
+
+    await().atMost(LIMIT).until(() -> received.size() == 5);
+    assertThat(received).containsExactly("1", "2", "3", "4", "5");
+    assertThat(statuses).last().extracting(FeedStatus::source).isEqualTo(Source.KAFKA);
+  }
+
+  @Test
+  void readsFromTheBrokersAfterASwitchFromTheEmbeddedMode() throws Exception {
+    ObjectNode cluster = (ObjectNode) view;
+    view = cluster.deepCopy().set("kafka", cluster.arrayNode());
+    brokers.answer = true;
+    feed.start();
+    send(streams.take(), points(1, 4));
+    await().atMost(LIMIT).until(() -> received.size() == 4);
+    assertThat(brokers.attempts).hasValue(0);
+
+    brokers.batches.add(points(3, 5));
+    view = cluster;
+    client = master.client();
 
     await().atMost(LIMIT).until(() -> received.size() == 5);
     assertThat(received).containsExactly("1", "2", "3", "4", "5");

@@ -4,6 +4,7 @@ import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.FeedListener;
 import io.trainyard.desktop.live.FeedStatus;
@@ -122,7 +123,7 @@ public final class FakeWindow implements LiveFeeds, UserNotifications, Navigatio
   }
 
   @Override
-  public void startLocalCluster() {
+  public void startLocal(StartIntent intent) {
     opened.add("start");
   }
 

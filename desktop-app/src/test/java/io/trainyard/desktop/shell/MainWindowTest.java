@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.sun.javafx.css.StyleManager;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ComposeControl;
+import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.home.SavedCluster;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -52,7 +54,10 @@ class MainWindowTest {
     WindowThread.get(
         () -> {
           StyleSheets.loadFonts();
-          session = ApplicationSession.open(Map.of("TRAINYARD_HOME", home.toString()), page -> {});
+          Map<String, String> environment = Map.of("TRAINYARD_HOME", home.toString());
+          LocalClusterControl local =
+              new LocalClusterControl(TrainyardHome.open(home), environment);
+          session = ApplicationSession.open(environment, local, page -> {});
           stage = new Stage();
           window = new MainWindow(stage, session);
           window.show();
@@ -72,13 +77,14 @@ class MainWindowTest {
   }
 
   @Test
-  void asksForDataAfterTheFirstPollAndLeavesTheClustersToServices() throws Exception {
+  void offersTheStartAfterTheFirstPollAndLeavesTheClustersToServices() throws Exception {
     assertThat(WindowThread.get(() -> node("#open-services"))).isNull();
 
     session.connection().start();
 
     await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
-    assertThat(WindowThread.get(() -> offers("#example-table"))).isTrue();
+    assertThat(WindowThread.get(() -> offers("#start-local"))).isTrue();
+    assertThat(WindowThread.get(() -> offers("#example-table"))).isFalse();
     assertThat(WindowThread.get(() -> offers("#start-docker"))).isFalse();
 
     WindowThread.get(
@@ -87,7 +93,7 @@ class MainWindowTest {
           return window;
         });
     assertThat(WindowThread.get(() -> offers("#start-docker"))).isTrue();
-    assertThat(WindowThread.get(() -> node("#services-start").isFocused())).isTrue();
+    assertThat(WindowThread.get(() -> node("#start-local").isFocused())).isTrue();
   }
 
   @Test
@@ -152,8 +158,7 @@ class MainWindowTest {
         .atMost(LIMIT)
         .until(
             () ->
-                WindowThread.get(
-                    () -> offers("#services-start") && node("#services-start").isFocused()));
+                WindowThread.get(() -> offers("#start-local") && node("#start-local").isFocused()));
   }
 
   @Test

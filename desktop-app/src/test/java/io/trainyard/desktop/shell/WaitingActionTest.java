@@ -11,6 +11,7 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.localcluster.Topology;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ class WaitingActionTest {
     try (TestMaster master = new TestMaster()) {
       List<String> done = new ArrayList<>();
       FakeConnection connection = new FakeConnection(master.client());
-      connection.setState(new ConnectionState.NoCluster());
+      connection.setState(
+          new ConnectionState.NoCluster(Topology.embedded(), /* starting= */ false));
       WaitingAction waiting = new WaitingAction(connection, () -> done.add("start"));
 
       waiting.set(() -> done.add("upload"));

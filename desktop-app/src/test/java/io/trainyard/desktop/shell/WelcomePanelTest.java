@@ -7,6 +7,7 @@ import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.SamplePhotos;
@@ -16,6 +17,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,14 +60,14 @@ class WelcomePanelTest {
   }
 
   @Test
-  void aCancelledStartAsksForDataAgain() throws Exception {
+  void aCancelledStartIsOfferedAgain() throws Exception {
     WelcomePanel welcome = open(Language.ENGLISH);
     after(() -> welcome.showData("mnist", List.of()));
-    assertThat(after(() -> welcome.start(false))).contains("mnist", "Getting ready…");
+    assertThat(after(() -> welcome.start(StartIntent.HOME))).contains("mnist", "Getting ready…");
     assertThat(welcome.isBusy()).isTrue();
 
     assertThat(after(() -> window.tasks().tasks().listed().get(0).cancel()))
-        .contains("Drop a folder or a file anywhere")
+        .contains("Trainyard is stopped")
         .doesNotContain("mnist", "Getting ready…");
     assertThat(welcome.isBusy()).isFalse();
     assertThat(welcome.awaitsAnswer()).isFalse();
@@ -75,7 +77,7 @@ class WelcomePanelTest {
   void aFailedStartKeepsTheDataAndCanBeRepeated() throws Exception {
     WelcomePanel welcome = open(Language.ENGLISH);
     after(() -> welcome.showData("mnist", List.of()));
-    after(() -> welcome.start(false));
+    after(() -> welcome.start(StartIntent.HOME));
 
     assertThat(after(window.tasks()::doAll))
         .contains("mnist")
@@ -86,6 +88,30 @@ class WelcomePanelTest {
     assertThat(after(() -> ((Button) root.lookup("#start-again")).fire()))
         .contains("mnist", "Getting ready…");
     after(welcome::clear);
+  }
+
+  @Test
+  void aStoppedClusterIsNotTakenForANewHome() throws Exception {
+    WelcomePanel welcome = open(Language.ENGLISH);
+
+    assertThat(after(() -> welcome.stopped(Topology.standard())))
+        .contains("The cluster on this computer is stopped")
+        .anyMatch(text -> text.contains("models are kept"))
+        .noneMatch(text -> text.contains("Drop"));
+    assertThat(root.lookup("#start-local")).isNotNull();
+  }
+
+  @Test
+  void theReasonOfAFailedSwitchStaysWhileTheOldModeAnswers() throws Exception {
+    WelcomePanel welcome = open(Language.ENGLISH);
+    after(() -> welcome.start(StartIntent.CLUSTER));
+    after(window.tasks()::doAll);
+
+    assertThat(after(welcome::connected)).anyMatch(text -> text.contains("is not valid"));
+    assertThat(welcome.showsFailedSwitch()).isTrue();
+
+    after(() -> ((Button) root.lookup("#start-back")).fire());
+    assertThat(welcome.showsFailedSwitch()).isFalse();
   }
 
   @ParameterizedTest
@@ -102,7 +128,7 @@ class WelcomePanelTest {
     after(() -> welcome.showData("trash", List.of(folder.resolve("trash"))));
     after(window.tasks()::doAll);
 
-    assertThat(after(() -> welcome.start(false)))
+    assertThat(after(() -> welcome.start(StartIntent.HOME)))
         .contains("trash", "glass", texts.get("welcome.gettingReady"))
         .contains(texts.get("welcome.files", 6), texts.get("welcome.moreFolders", 1))
         .doesNotContain(texts.get("welcome.slow"), texts.get("datasets.invite"));

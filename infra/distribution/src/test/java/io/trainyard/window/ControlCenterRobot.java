@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.DragEvent;
@@ -24,6 +26,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.TransferMode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
@@ -51,7 +55,9 @@ final class ControlCenterRobot implements AutoCloseable {
     DesktopApp program =
         (DesktopApp)
             FxToolkit.setupApplication(
-                () -> new DesktopApp(Map.of("TRAINYARD_HOME", home.toString())));
+                () ->
+                    new DesktopApp(
+                        Map.of("TRAINYARD_HOME", home.toString(), "TRAINYARD_PORTS", "any")));
     return new ControlCenterRobot(program, stage);
   }
 
@@ -60,6 +66,37 @@ final class ControlCenterRobot implements AutoCloseable {
   public void close() throws TimeoutException {
     FxToolkit.cleanupApplication(program);
     FxToolkit.cleanupStages();
+  }
+
+  /** Does what the button in the title bar does. */
+  void requestClose() {
+    Platform.runLater(
+        () -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)));
+  }
+
+  void awaitClosed() {
+    await().atMost(LIMIT).until(() -> on(() -> !stage.isShowing()));
+  }
+
+  /** Waits for a dialog, and chooses the button with this text. */
+  void answer(String text) {
+    Button button =
+        await().atMost(LIMIT).until(() -> on(() -> answerButton(text)), Optional::isPresent).get();
+    Platform.runLater(button::fire);
+    await().atMost(LIMIT).until(() -> on(() -> answerButton(text).isEmpty()));
+  }
+
+  private static Optional<Button> answerButton(String text) {
+    return Window.getWindows().stream()
+        .flatMap(window -> window.getScene().getRoot().lookupAll(".button-bar .button").stream())
+        .map(Button.class::cast)
+        .filter(button -> button.getText().equals(text))
+        .findFirst();
+  }
+
+  /** Like a click, but also if the button has to be scrolled into view. */
+  void fire(String query) {
+    Platform.runLater(((Button) awaited(query))::fire);
   }
 
   Stage stage() {
@@ -196,13 +233,13 @@ final class ControlCenterRobot implements AutoCloseable {
   /** The pages of the side bar, each with texts that it shows once it is loaded. */
   static final List<Page> PAGES =
       List.of(
-          new Page(KeyCode.DIGIT1, List.of("worker-1", "Recently ended")),
+          new Page(KeyCode.DIGIT1, List.of("Storage", "Recently ended")),
           new Page(KeyCode.DIGIT2, List.of("What will happen", "Multi-layer perceptron")),
           new Page(KeyCode.DIGIT3, List.of("window-run", "Succeeded")),
           new Page(KeyCode.DIGIT4, List.of("Add a run…")),
           new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Your data", "Your model: ")),
           new Page(KeyCode.DIGIT6, List.of("window-run", "Your image")),
-          new Page(KeyCode.DIGIT7, List.of("cassandra-1", "trainyard.journal")),
+          new Page(KeyCode.DIGIT7, List.of("SQLite and files", "Switch to the cluster")),
           new Page(KeyCode.DIGIT8, List.of("New search", "Validation accuracy")),
           new Page(KeyCode.COMMA, List.of("Clusters", "Appearance")));
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * From a first drop without a cluster, through better data, to the sentence on whether it helped.
- */
+/** From a first drop while it starts, through better data, to the sentence on whether it helped. */
 @Tag("long")
 class LoopIT {
   private static final String LIB = "trainyard.lib";
@@ -37,7 +35,7 @@ class LoopIT {
       photos.write(
           folder.resolve((i < 8 ? "more/ball/" : "more/") + i + ".png"), /* round= */ i < 8);
     }
-    try (TestCluster cluster = TestCluster.start(Map.of())) {
+    try (TestCluster cluster = TestCluster.embedded(Map.of())) {
       RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
       assertThat(cluster.trainyard("down").exitCode()).isZero();
       // The window starts the programs of the build, among which it does not run here.
@@ -59,7 +57,6 @@ class LoopIT {
 
   private void train(ControlCenterRobot window) {
     window.drop(".top-bar", folder.resolve("toys"));
-    window.awaitTexts(List.of("Getting ready"));
     window.awaitTexts(List.of("Your model: "));
     window.click("#train");
     window.awaitTexts(List.of("Expect "));

@@ -72,12 +72,22 @@ final class ServicesCard {
       return;
     }
     for (Health.Dependency dependency : view.health().dependencies()) {
-      if (view.problems().contains(dependency) || !CHECKS.contains(dependency.name())) {
+      boolean isService =
+          snapshot.isEmbedded()
+              ? dependency.name().equals("storage")
+              : !CHECKS.contains(dependency.name());
+      if (isService || view.problems().contains(dependency)) {
         lines.getChildren().add(dependency(dependency));
       }
     }
     for (WorkerView worker : view.workers()) {
       lines.getChildren().add(worker(worker, snapshot));
+    }
+    if (snapshot.hasWorkerOnDemand()) {
+      String word = texts.get("health.onDemand");
+      lines
+          .getChildren()
+          .add(current(texts.get("health.worker"), "", "", StatusTone.NEUTRAL, word));
     }
     if (isCurrent()) {
       ServiceProblems.plain(texts, view).forEach(problem -> notes.getChildren().add(problem.box()));

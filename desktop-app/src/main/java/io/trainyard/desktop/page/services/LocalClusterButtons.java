@@ -4,6 +4,7 @@ import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -79,6 +80,9 @@ final class LocalClusterButtons {
   }
 
   private List<MenuItem> workerItems() {
+    if (status != null && status.isEmbedded()) {
+      return List.of(oneWorkerItem());
+    }
     List<MenuItem> items = new ArrayList<>();
     items.add(item(texts.get("services.addWorker"), localCluster::addWorker));
     LocalClusterStatus now = status;
@@ -93,6 +97,17 @@ final class LocalClusterButtons {
       }
     }
     return items;
+  }
+
+  private MenuItem oneWorkerItem() {
+    MenuItem item = new MenuItem(texts.get("services.addWorker"));
+    item.setOnAction(
+        event ->
+            context
+                .notifications()
+                .show(
+                    UserNotifications.Kind.INFO, item.getText(), texts.get("services.oneWorker")));
+    return item;
   }
 
   /** A call to the supervisor. */

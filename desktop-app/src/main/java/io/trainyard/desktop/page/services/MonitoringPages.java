@@ -33,11 +33,15 @@ final class MonitoringPages {
   /** A page that responds. */
   record MonitoringPage(String name, URI address) {}
 
+  /** The API documentation of the master. Does not block. */
+  static MonitoringPage rest(ClusterAddress cluster) {
+    return new MonitoringPage("REST", cluster.nodes().get(0).resolve("/docs"));
+  }
+
   /** The API documentation of the master, then the pages that respond. */
   static List<MonitoringPage> find(ClusterAddress cluster) throws InterruptedException {
     URI master = cluster.nodes().get(0);
-    List<MonitoringPage> pages =
-        new ArrayList<>(List.of(new MonitoringPage("REST", master.resolve("/docs"))));
+    List<MonitoringPage> pages = new ArrayList<>(List.of(rest(cluster)));
     HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
     for (KnownTool knownTool : KNOWN) {
       URI root = URI.create("http://" + master.getHost() + ":" + knownTool.port() + "/");

@@ -17,6 +17,7 @@ import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Shows the cluster as a diagram, its problems, Kafka topics and logs, and controls it. */
+/** Shows the services as a diagram, their problems, Kafka topics and logs, and controls them. */
 public final class ServicesPage extends TitledPage {
   private static final Duration POLL_INTERVAL = Duration.seconds(3);
   private static final int POLLS_PER_MONITORING_CHECK = 5;
@@ -45,7 +47,9 @@ public final class ServicesPage extends TitledPage {
   private final PageContext context;
   private final Translations texts;
   private final LocalClusterControl localCluster;
-  private final Node startCard;
+  private final Node otherClusters;
+  private final StoppedCard stopped;
+  private final ModeCard mode;
   private final ClusterDiagram diagram = new ClusterDiagram();
   private final VBox body = new VBox(16);
   private final VBox faults = new VBox(8);
@@ -71,18 +75,20 @@ public final class ServicesPage extends TitledPage {
    * Creates the page.
    *
    * @param browser opens a web page
-   * @param startCard is shown while no cluster is running
+   * @param otherClusters is shown while nothing runs on this computer
    */
   public ServicesPage(
       PageContext context,
       LocalClusterControl localCluster,
       Consumer<String> browser,
-      Node startCard) {
+      Node otherClusters) {
     super(PageName.SERVICES, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.localCluster = localCluster;
-    this.startCard = startCard;
+    this.otherClusters = otherClusters;
+    stopped = new StoppedCard(context);
+    mode = new ModeCard(context);
     diagramCard = new TitledCard(texts.get("services.picture"), diagram);
     diagram.setMinHeight(ClusterDiagram.USE_PREF_SIZE);
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -93,7 +99,7 @@ public final class ServicesPage extends TitledPage {
     HBox.setHgrow(kafka.node(), Priority.ALWAYS);
     faultsCard.setPrefWidth(420);
     kafka.node().setPrefWidth(520);
-    below = new HBox(16, faultsCard, kafka.node());
+    below = new HBox(16);
     below.setMinHeight(HBox.USE_PREF_SIZE);
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(body);
@@ -125,19 +131,20 @@ public final class ServicesPage extends TitledPage {
         !isLocalCluster() && !(state instanceof ConnectionState.Connected));
     boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
-    if (nowhere) {
-      if (!body.getChildren().equals(List.of(startCard))) {
-        body.getChildren().setAll(startCard);
-      }
+    if (nowhere && state instanceof ConnectionState.NoCluster none) {
+      Topology home = none.topology();
+      arrange(
+          body,
+          home.isJoined()
+              ? List.of(stopped.node(home), otherClusters)
+              : List.of(stopped.node(home), mode.node(home.isEmbedded()), otherClusters));
       if (focused) {
         focus();
       }
       return;
     }
     if (logs.isSelected()) {
-      if (!body.getChildren().equals(List.of(log.card()))) {
-        body.getChildren().setAll(log.card());
-      }
+      arrange(body, List.of(log.card()));
       return;
     }
     // What the master said before it fell silent is not the present state.
@@ -153,10 +160,32 @@ public final class ServicesPage extends TitledPage {
     showFaults(snapshot.cluster(), viewModel.isAllWell());
     kafka.show(snapshot.kafka());
     diagramCard.note().setText(note(snapshot.cluster()));
-    List<Node> cards = List.of(diagramCard, below, chunks.node());
-    if (!body.getChildren().equals(cards)) {
-      body.getChildren().setAll(cards);
+    boolean embedded = isEmbedded();
+    diagramCard.setTitle(texts.get(embedded ? "services.embedded" : "services.picture"));
+    arrange(below, embedded ? List.of(faultsCard) : List.of(faultsCard, kafka.node()));
+    List<Node> cards = new ArrayList<>(List.of(diagramCard, below));
+    if (!embedded) {
+      cards.add(chunks.node());
     }
+    if (isLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
+      cards.add(mode.node(embedded));
+    }
+    arrange(body, cards);
+  }
+
+  /** Leaves the same cards in place, so that they keep the focus. */
+  private static void arrange(Pane pane, List<Node> cards) {
+    if (!pane.getChildren().equals(cards)) {
+      pane.getChildren().setAll(cards);
+    }
+  }
+
+  /** The supervisor knows it while the master is silent. */
+  private boolean isEmbedded() {
+    ClusterSnapshot last = context.connection().snapshot().get();
+    return last.cluster() != null
+        ? last.isEmbedded()
+        : isLocalCluster() && status != null && status.isEmbedded();
   }
 
   private List<List<ServiceSummary>> lastKnownRows() {
@@ -169,6 +198,12 @@ public final class ServicesPage extends TitledPage {
     if (view == null) {
       boolean stopping = now != null && !now.phase().isAlive();
       return stopping ? "" : texts.get("shell.connecting");
+    }
+    if (isEmbedded()) {
+      return now == null || !isLocalCluster()
+          ? view.version()
+          : texts.get(
+              "services.embeddedFacts", view.version(), texts.formats().bytes(now.totalMemory()));
     }
     return now == null || !isLocalCluster()
         ? texts.get("services.facts", view.version(), view.health().copies())
@@ -194,15 +229,17 @@ public final class ServicesPage extends TitledPage {
       ServiceProblems.detailed(texts, view).forEach(problem -> notes.add(problem.box()));
     }
     if (notes.isEmpty()) {
-      String key =
-          view == null ? "services.starting" : allWell ? "services.allWell" : "services.changing";
+      String well = isEmbedded() ? "services.embeddedWell" : "services.allWell";
+      String key = view == null ? "services.starting" : allWell ? well : "services.changing";
       notes.add(LabelFactory.wrapped(texts.get(key), "muted"));
     }
-    if (view != null) {
+    if (view != null && !isEmbedded()) {
       boolean one = view.health().copies() < 2;
       notes.add(
           LabelFactory.wrapped(
               texts.get(one ? "services.oneCopy" : "services.twoCopies"), "caption"));
+    }
+    if (view != null) {
       notes.add(LabelFactory.wrapped(texts.get("services.windowNote"), "caption"));
       liveSource().ifPresent(text -> notes.add(LabelFactory.wrapped(text, "caption")));
     }
@@ -213,14 +250,16 @@ public final class ServicesPage extends TitledPage {
   /** The way of the metrics, while some arrive. */
   private Optional<String> liveSource() {
     FeedStatus feed = context.live().status().get();
-    String key =
-        feed.source() == FeedStatus.Source.KAFKA ? "services.fromKafka" : "services.fromMaster";
+    String master = isEmbedded() ? "services.fromEmbedded" : "services.fromMaster";
+    String key = feed.source() == FeedStatus.Source.KAFKA ? "services.fromKafka" : master;
     return feed.delayMillis() < 0 ? Optional.empty() : Optional.of(texts.get(key));
   }
 
   private void poll() {
     loadLocalStatus();
-    chunks.refresh();
+    if (body.getChildren().contains(chunks.node())) {
+      chunks.refresh();
+    }
     if (links.isEmpty() || polls++ % POLLS_PER_MONITORING_CHECK == 0) {
       loadMonitoringFacts();
     }
@@ -242,6 +281,10 @@ public final class ServicesPage extends TitledPage {
       return;
     }
     ClusterAddress at = cluster.get();
+    if (isEmbedded()) {
+      links.show(List.of(MonitoringPages.rest(at)));
+      return;
+    }
     context.start(
         BackgroundTask.unlisted(
                 texts.get("services.title"),
@@ -281,7 +324,7 @@ public final class ServicesPage extends TitledPage {
   @Override
   public void focus() {
     if (logs.isDisabled()) {
-      KeyboardFocus.moveInto(startCard);
+      KeyboardFocus.moveInto(body);
     } else {
       logs.requestFocus();
     }

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.ServiceNames;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -52,8 +53,11 @@ record ServicesViewModel(
     return known.stream().map(service -> localService(service, Optional.empty())).toList();
   }
 
-  /** Kafka, Cassandra and Redis, with one entry per process if known. */
+  /** The embedded storage, or Kafka, Cassandra and Redis with one entry per process if known. */
   List<ServiceSummary> stores() {
+    if (snapshot.isEmbedded()) {
+      return dependency("storage").map(this::storage).stream().toList();
+    }
     List<ServiceSummary> nodes = new ArrayList<>();
     for (ServiceKind kind : List.of(ServiceKind.KAFKA, ServiceKind.CASSANDRA, ServiceKind.REDIS)) {
       Optional<Health.Dependency> health = dependency(kind.label());
@@ -65,6 +69,15 @@ record ServicesViewModel(
       }
     }
     return nodes;
+  }
+
+  private ServiceSummary storage(Health.Dependency check) {
+    return new ServiceSummary(
+        ServiceNames.title(texts, check.name()),
+        "",
+        StatusTone.of(check.status()),
+        word(check.status()),
+        List.of(texts.get("services.storage")));
   }
 
   /** The workers known to the master, then those still starting. */
@@ -84,7 +97,16 @@ record ServicesViewModel(
         .filter(
             service -> view.workers().stream().noneMatch(w -> w.workerId().equals(service.name())))
         .forEach(service -> nodes.add(localService(service, Optional.empty())));
-    return nodes;
+    return nodes.isEmpty() && snapshot.hasWorkerOnDemand() ? List.of(workerOnDemand()) : nodes;
+  }
+
+  private ServiceSummary workerOnDemand() {
+    return new ServiceSummary(
+        texts.get("health.worker"),
+        "",
+        StatusTone.NEUTRAL,
+        texts.get("health.onDemand"),
+        List.of(texts.get("health.workerOnDemand")));
   }
 
   List<List<ServiceSummary>> rows() {
@@ -109,7 +131,8 @@ record ServicesViewModel(
   boolean isAllWell() {
     return rows().stream()
         .flatMap(List::stream)
-        .allMatch(service -> service.tone() == StatusTone.SUCCESS);
+        .allMatch(
+            service -> service.tone() == StatusTone.SUCCESS || service.equals(workerOnDemand()));
   }
 
   private List<ServiceStatus> localServices(ServiceKind kind) {

@@ -83,7 +83,9 @@ record TrainingForecast(
     if (free.isPresent() && view.queued() == 0) {
       return texts.get("training.will.start", free.get().workerId());
     }
-    return texts.get("training.will.wait", view.queued());
+    return snapshot.hasWorkerOnDemand() && view.queued() == 0
+        ? texts.get("training.will.wake")
+        : texts.get("training.will.wait", view.queued());
   }
 
   private long items() {

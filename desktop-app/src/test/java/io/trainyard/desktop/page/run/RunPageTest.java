@@ -10,6 +10,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartFrame;
 import io.trainyard.desktop.chart.ChartLine;
 import io.trainyard.desktop.chart.LiveChart;
+import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.RunFeedFactory;
 import io.trainyard.desktop.page.Navigation;
@@ -334,7 +335,7 @@ class RunPageTest {
     }
 
     @Override
-    public void startLocalCluster() {
+    public void startLocal(StartIntent intent) {
       opened.add("start");
     }
 

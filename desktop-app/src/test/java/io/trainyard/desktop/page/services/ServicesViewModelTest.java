@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ServicesViewModelTest {
@@ -77,6 +78,39 @@ class ServicesViewModelTest {
         .filteredOn(worker -> worker.word().equals("Helping"))
         .singleElement()
         .satisfies(worker -> assertThat(worker.facts()).containsExactly("3f2a"));
+  }
+
+  @Test
+  void theEmbeddedModeHasOnlyItsStorageAndIsWellWithoutAWorker() {
+    ServicesViewModel idle = embedded(Health.State.UP);
+
+    assertThat(idle.rows().stream().flatMap(List::stream))
+        .extracting(service -> service.name() + ": " + service.word())
+        .containsExactly("master-1: Up", "Storage: Up", "Worker: On demand");
+    assertThat(idle.isAllWell()).isTrue();
+  }
+
+  @Test
+  void aWorkerThatIsMissedIsNotOnDemand() {
+    assertThat(embedded(Health.State.DEGRADED).workers()).isEmpty();
+  }
+
+  private static ServicesViewModel embedded(Health.State workers) {
+    List<Health.Dependency> checks =
+        Stream.of("kafka", "cassandra", "redis", "storage", "workers")
+            .map(
+                name ->
+                    new Health.Dependency(
+                        name, name.equals("workers") ? workers : Health.State.UP, null, null))
+            .toList();
+    Health health =
+        new Health(workers, "master-1", "master", "1", 1, checks, null, Health.EMBEDDED);
+    ClusterView view = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
+    return new ServicesViewModel(
+        new Translations(Language.ENGLISH),
+        new ClusterSnapshot(view, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+        null,
+        OptionalDouble.empty());
   }
 
   @Test

@@ -9,20 +9,12 @@ import io.trainyard.desktop.text.Translations;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.material2.Material2MZ;
 
-/** The ways to start or select a cluster, which the page Services offers while none is running. */
-final class ClusterStartCard extends VBox {
-  ClusterStartCard(PageContext context, Runnable startFull, Runnable startContainers) {
+/** Clusters with data of their own, which Services offers while nothing runs on this computer. */
+final class OtherClustersCard extends VBox {
+  OtherClustersCard(PageContext context, Runnable startContainers) {
     super(16);
     Translations texts = context.texts();
-    Button start =
-        Buttons.primary(
-            Material2MZ.PLAY_ARROW,
-            texts.get("welcome.start"),
-            context.navigation()::startLocalCluster);
-    start.setId("services-start");
-    Button full = Buttons.of(texts.get("welcome.startFull"), startFull);
     Button docker = Buttons.of(texts.get("welcome.docker"), startContainers);
     docker.setId("start-docker");
     Button other =
@@ -30,10 +22,8 @@ final class ClusterStartCard extends VBox {
     getChildren()
         .addAll(
             new TitledCard(
-                texts.get("welcome.title"),
-                LabelFactory.wrapped(texts.get("welcome.text"), "muted"),
-                start,
-                new FlowPane(8, 8, full, docker, other),
+                texts.get("welcome.elsewhere"),
+                new FlowPane(8, 8, docker, other),
                 LabelFactory.wrapped(texts.get("welcome.note"), "caption")),
             new SavedClusterButtons(context).node());
   }

@@ -1,0 +1,66 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.desktop.cluster.StartIntent;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import javafx.scene.control.Alert;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+
+/** Offers the mode that this computer does not use. Use it on the JavaFX thread. */
+final class ModeCard {
+  private final PageContext context;
+  private final Translations texts;
+  private final Label text = LabelFactory.wrapped("", "muted");
+  private final FlowPane toCluster;
+  private final Button toEmbedded;
+  private final TitledCard card;
+
+  ModeCard(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+    toCluster =
+        new FlowPane(
+            8,
+            8,
+            button("to-cluster", "services.toCluster", StartIntent.CLUSTER),
+            button("to-full-cluster", "services.toFull", StartIntent.FULL));
+    toEmbedded = button("to-embedded", "services.toEmbedded", StartIntent.EMBEDDED);
+    toCluster.managedProperty().bind(toCluster.visibleProperty());
+    toEmbedded.managedProperty().bind(toEmbedded.visibleProperty());
+    card = new TitledCard("", text, toCluster, toEmbedded);
+    card.setMinHeight(TitledCard.USE_PREF_SIZE);
+  }
+
+  /** The card for a computer that is in the embedded mode, or has a cluster. */
+  TitledCard node(boolean embedded) {
+    String offer = embedded ? "services.toCluster" : "services.toEmbedded";
+    card.setTitle(texts.get(offer + ".title"));
+    text.setText(texts.get(offer + ".text"));
+    toCluster.setVisible(embedded);
+    toEmbedded.setVisible(!embedded);
+    return card;
+  }
+
+  private Button button(String id, String key, StartIntent intent) {
+    Button button = Buttons.of(texts.get(key) + "…", () -> confirm(texts.get(key), intent));
+    button.setId(id);
+    return button;
+  }
+
+  private void confirm(String title, StartIntent intent) {
+    Alert question =
+        ConfirmationDialogs.question(
+            texts, title, texts.get("services.switchSure"), texts.get("services.switch"));
+    question.initOwner(card.getScene().getWindow());
+    question
+        .showAndWait()
+        .filter(ConfirmationDialogs::isYes)
+        .ifPresent(yes -> context.navigation().startLocal(intent));
+  }
+}
