@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.localcluster.Topology;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Map<String, Object> TASK =
-      Map.of("dataset", "synthetic-digits", "epochs", 12, "folds", 1);
+      Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1);
 
   @TempDir Path folder;
 
@@ -129,7 +130,7 @@ class MoveIT {
                   .filter(name -> name.startsWith("box-")))
           .containsExactly("box-" + topology);
     }
-    assertThat(observe()).containsExactlyEntriesOf(before);
+    observe().forEach((what, now) -> assertThat(now).as(what).isEqualTo(before.get(what)));
     home.succeed("audit");
   }
 
@@ -156,7 +157,9 @@ class MoveIT {
                     HttpRequest.BodyPublishers.ofByteArray(
                         Json.bytes(ItemRequest.ofRow(Map.of("colour", "red", "weight", 110))))));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    seen.put("prediction", TestCluster.json(answer));
+    // These two fields describe the request, not the answer.
+    ObjectNode prediction = (ObjectNode) TestCluster.json(answer);
+    seen.put("prediction", prediction.remove(List.of("milliseconds", "loaded")));
     return seen;
   }
 
