@@ -25,10 +25,9 @@ import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.Worker;
-import io.trainyard.store.kafka.KafkaTestBroker;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
-import java.nio.file.Path;
+import io.trainyard.store.testing.TestStores;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,19 +37,19 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A search with real masters and workers on a real Kafka; only the training is simulated. */
+/** A search with real masters and workers on a real log; only the training is simulated. */
 class SearchIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 
-  @TempDir static Path home;
+  @AutoClose private final TestStores stores = TestStores.embedded();
+  private final RecordLog log = stores.stores().log();
 
   @Test
   void aSearchGoesOnWithANewMasterAndEndsWithItsBestModelLabelled() throws Exception {
-    try (KafkaTestBroker kafka = KafkaTestBroker.start(home);
-        LogJournal journal = new LogJournal(kafka.log())) {
+    try (LogJournal journal = new LogJournal(log)) {
       journal.start().get(10, TimeUnit.SECONDS);
       SearchService searches =
           new SearchService(
@@ -60,14 +59,14 @@ class SearchIT {
               (run, registry) -> StateExplanation.of(run),
               run -> {},
               Clock.systemUTC());
-      try (TestWorker one = new TestWorker("worker-1", kafka.log());
-          TestWorker two = new TestWorker("worker-2", kafka.log())) {
+      try (TestWorker one = new TestWorker("worker-1", log);
+          TestWorker two = new TestWorker("worker-2", log)) {
         String search;
-        try (TestMaster first = new TestMaster("master-1", kafka.log())) {
+        try (TestMaster first = new TestMaster("master-1", log)) {
           search = searches.submit(request(), "key").searchId();
           await().atMost(SOON).until(() -> searches.find(search).submittedTrials() >= 3);
         }
-        try (TestMaster second = new TestMaster("master-2", kafka.log())) {
+        try (TestMaster second = new TestMaster("master-2", log)) {
           await().atMost(SOON).until(() -> searches.find(search).endedAt() != null);
         }
         check(searches.find(search));

@@ -9,12 +9,12 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.redis.RedisSettings;
-import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.EmbeddedTestStores;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,7 +38,7 @@ class BlobCacheIT {
 
   private SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private RealServices services;
-  private CassandraSession session;
+  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
   private BlobStore store;
   private BlobCache cache;
@@ -46,9 +47,8 @@ class BlobCacheIT {
   void connect(RealServices real) {
     services = real;
     services.inRedis(connection -> connection.sync().flushall());
-    session = services.cassandra(meters);
     redis = services.redis(meters);
-    store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
+    store = stores.blobs(Clock.systemUTC(), meters);
     cache = new BlobCache(redis, store, meters);
   }
 
@@ -62,7 +62,6 @@ class BlobCacheIT {
   @AfterEach
   void disconnect() {
     redis.close();
-    session.close();
   }
 
   private byte[] chunk(int size, long seed) {
@@ -153,7 +152,7 @@ class BlobCacheIT {
   }
 
   @Test
-  void readsFromCassandraWhileRedisIsDownAndThenFromRedisAgain() {
+  void readsFromTheStoreWhileRedisIsDownAndThenFromRedisAgain() {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       ids.add(stored(chunk(300_000, 100 + i)));

@@ -8,12 +8,12 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.redis.RedisSettings;
-import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.EmbeddedTestStores;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,13 +39,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RedisLossIT {
   private static final int CHUNKS = 8;
 
-  /** Twice the timeout of a command plus the time of Cassandra, on a busy machine. */
+  /** Twice the timeout of a command plus the time of the store, on a busy machine. */
   private static final Duration LONGEST_READ = Duration.ofSeconds(3);
 
   private SimpleMeterRegistry meters;
   private final List<String> ids = new ArrayList<>();
   private RealServices services;
-  private CassandraSession session;
+  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
   private BlobCache cache;
 
@@ -52,9 +53,8 @@ class RedisLossIT {
   void connect(RealServices real) {
     services = real;
     services.inRedis(connection -> connection.sync().flushall());
-    session = services.cassandra(new SimpleMeterRegistry());
     connectWithTimeout(RedisSettings.DEFAULT_TIMEOUT);
-    BlobStore store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
+    BlobStore store = stores.blobs(Clock.systemUTC(), meters);
     for (int i = 0; i < CHUNKS; i++) {
       ids.add(store.put(BlobKind.CHUNK, chunk(i), Map.of()).id());
     }
@@ -66,13 +66,12 @@ class RedisLossIT {
   private void connectWithTimeout(Duration timeout) {
     meters = new SimpleMeterRegistry();
     redis = services.redis(meters, timeout);
-    cache = new BlobCache(redis, CassandraTables.blobs(session, Clock.systemUTC(), meters), meters);
+    cache = new BlobCache(redis, stores.blobs(Clock.systemUTC(), meters), meters);
   }
 
   @AfterEach
   void disconnect() {
     redis.close();
-    session.close();
   }
 
   private static ByteBuffer chunk(int number) {

@@ -12,6 +12,7 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.node.master.PlannedMeans;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -210,6 +211,25 @@ class RunSettingsTest {
 
     cluster.workers = 1;
     assertThat(kind(chosen(photos))).isEqualTo("resnet18");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void aComputerWhoseWorkerStartsOnDemandChoosesAsALocalCluster(int workersUp) {
+    TrainingData photos = ExampleData.pictures(2000, 224, 3);
+    TaskRequest request =
+        new TaskRequest("data", null, null, null, null, null, null, null, null, Map.of());
+    FakeMeans now = new FakeMeans();
+    now.workers = workersUp;
+    now.threads = workersUp == 0 ? ClusterThreads.of(List.of()) : cluster.threads;
+
+    RunSpec planned =
+        new RunSettings(new PlannedMeans(now, 2))
+            .complete(null, request, GivenSettings.of(request), photos);
+
+    assertThat(kind(planned)).isEqualTo("dinov2-small");
+    assertThat(planned.hyperparameters()).isEqualTo(chosen(photos).hyperparameters());
+    assertThat(reason(planned)).isEqualTo(reason(chosen(photos)));
   }
 
   @Test

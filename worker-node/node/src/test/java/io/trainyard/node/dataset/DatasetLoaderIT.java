@@ -18,13 +18,12 @@ import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraDatasets;
-import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.table.DatasetTable;
-import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.EmbeddedTestStores;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -35,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,7 +48,7 @@ class DatasetLoaderIT {
   @TempDir Path folder;
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private CassandraSession session;
+  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
   private DatasetCatalog catalog;
   private BlobCache cache;
@@ -58,11 +58,9 @@ class DatasetLoaderIT {
   @BeforeEach
   void store(RealServices services) throws IOException {
     services.inRedis(connection -> connection.sync().flushall());
-    session = services.cassandra(meters);
-    CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
     redis = services.redis(meters);
-    BlobStore blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
-    DatasetTable table = new CassandraDatasets(session);
+    BlobStore blobs = stores.blobs(Clock.systemUTC(), meters);
+    DatasetTable table = stores.stores().datasets();
     catalog = new DatasetCatalog(table, blobs);
     cache = new BlobCache(redis, blobs, meters);
     source = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder);
@@ -96,11 +94,10 @@ class DatasetLoaderIT {
   void disconnect() {
     source.close();
     redis.close();
-    session.close();
   }
 
   @Test
-  void loadsADatasetFirstFromCassandraThenFromRedis() {
+  void loadsADatasetFirstFromTheStoreThenFromRedis() {
     List<Integer> progress = new ArrayList<>();
 
     LoadedDataset first =
@@ -206,10 +203,7 @@ class DatasetLoaderIT {
   void namesTheDamagedChunk() {
     DatasetManifest manifest = catalog.manifest(id);
     String chunk = manifest.validation().chunks().get(0);
-    session
-        .driver()
-        .execute(
-            "UPDATE trainyard.blob_parts SET bytes = 0x01 WHERE blob_id = ? AND part = 0", chunk);
+    stores.damage(chunk);
 
     assertThatThrownBy(() -> source.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY))
         .isInstanceOf(CorruptDatasetException.class)

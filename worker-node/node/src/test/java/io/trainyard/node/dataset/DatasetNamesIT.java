@@ -95,12 +95,12 @@ class DatasetNamesIT extends DatasetsServiceFixture {
   @Test
   void rejectsATakenNameAndLeavesNoBlobs() throws IOException {
     datasets.add(upload("mine", 500, 6));
-    long before = rows("blobs");
+    long before = blobRecords();
 
     DatasetUpload other = upload("mine", 500, 7);
     assertCode(ErrorCode.NAME_TAKEN, () -> datasets.add(other));
 
-    assertThat(rows("blobs")).isEqualTo(before);
+    assertThat(blobRecords()).isEqualTo(before);
     assertThat(datasets.list().datasets()).hasSize(1);
   }
 
@@ -128,13 +128,13 @@ class DatasetNamesIT extends DatasetsServiceFixture {
   @Test
   void removesADatasetWithItsUnsharedChunks() throws IOException {
     datasets.add(upload("kept", 600, 12));
-    long before = rows("blob_parts");
+    long before = blobFiles();
     datasets.add(upload("gone", 600, 13));
 
     datasets.remove("gone");
 
     assertThat(datasets.list().datasets()).extracting(DatasetView::name).containsExactly("kept");
-    assertThat(rows("blob_parts")).isEqualTo(before);
+    assertThat(blobFiles()).isEqualTo(before);
     assertThat(datasets.add(upload("gone", 600, 13)).status()).isEqualTo("stored");
   }
 }

@@ -83,7 +83,7 @@ class DatasetVersionsIT extends DatasetsServiceFixture {
     List<Object> results = both.stream().map(CompletableFuture::join).toList();
 
     assertThat(results).containsExactlyInAnyOrder(datasets.find("d@2"), ErrorCode.VERSION_CONFLICT);
-    assertThat(rows("blobs")).isEqualTo(catalog.referencedBlobs().size());
+    assertThat(blobRecords()).isEqualTo(catalog.referencedBlobs().size());
     assertThat(leaveOut("d@1", 1 + results.indexOf(ErrorCode.VERSION_CONFLICT), "d@2").items())
         .isEqualTo(98);
   }
@@ -95,11 +95,11 @@ class DatasetVersionsIT extends DatasetsServiceFixture {
     assertCode(ErrorCode.IN_USE, () -> datasets.remove("d@2"));
     datasets.remove("d@1");
     assertThat(leaveOut("d@3", 0, null).versionNumber()).isEqualTo(4);
-    assertThat(rows("blobs")).isEqualTo(catalog.referencedBlobs().size());
+    assertThat(blobRecords()).isEqualTo(catalog.referencedBlobs().size());
     datasets.remove("d");
 
     assertThat(catalog.list()).isEmpty();
-    assertThat(rows("blobs")).isZero();
+    assertThat(blobRecords()).isZero();
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.trainyard.node.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.datastax.oss.driver.api.core.CqlSession;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.download.Downloader;
@@ -15,13 +14,12 @@ import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraDatasets;
-import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.table.DatasetTable;
-import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.EmbeddedTestStores;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,18 +29,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The service of datasets on real, empty stores. */
+/** The service of datasets on empty embedded stores, with a real Redis as their cache. */
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
 abstract class DatasetsServiceFixture {
   @TempDir Path folder;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final List<String> users = new ArrayList<>();
-  CassandraSession session;
+  @AutoClose final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
   BlobStore blobs;
   DatasetCatalog catalog;
@@ -50,11 +49,9 @@ abstract class DatasetsServiceFixture {
 
   @BeforeEach
   void connect(RealServices services) {
-    session = services.cassandra(meters);
-    CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
     redis = services.redis(meters);
-    blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
-    DatasetTable table = new CassandraDatasets(session);
+    blobs = stores.blobs(Clock.systemUTC(), meters);
+    DatasetTable table = stores.stores().datasets();
     catalog = new DatasetCatalog(table, blobs);
     datasets = service(table, StagingConfig.DEFAULT_MIN_FREE_BYTES / 1000);
   }
@@ -79,7 +76,6 @@ abstract class DatasetsServiceFixture {
   @AfterEach
   void disconnect() {
     redis.close();
-    session.close();
   }
 
   /** Items that a formula generates. */
@@ -123,10 +119,12 @@ abstract class DatasetsServiceFixture {
     return (DatasetUpload.Content.Idx) upload.content();
   }
 
-  long rows(String table) {
-    CqlSession driver = session.driver();
-    String key = table.equals("blob_parts") ? "blob_id, part" : "id";
-    return driver.execute("SELECT %s FROM trainyard.%s".formatted(key, table)).all().size();
+  long blobRecords() {
+    return blobs.all().size();
+  }
+
+  long blobFiles() {
+    return stores.blobFiles().size();
   }
 
   static void assertCode(

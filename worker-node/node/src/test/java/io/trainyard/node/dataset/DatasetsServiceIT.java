@@ -14,7 +14,6 @@ import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobRecord;
-import io.trainyard.store.cassandra.CassandraDatasets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -96,20 +95,20 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
       assertCode(ErrorCode.INVALID_DATASET, () -> datasets.add(bad));
     }
 
-    assertThat(rows("blobs")).isZero();
-    assertThat(rows("blob_parts")).isZero();
-    assertThat(rows("datasets")).isZero();
+    assertThat(blobRecords()).isZero();
+    assertThat(blobFiles()).isZero();
+    assertThat(stores.stores().datasets().all().size()).isZero();
     assertThat(folder.resolve("staging")).isEmptyDirectory();
   }
 
   @Test
   void rejectsADatasetWhenTheDiskIsNearlyFull() throws IOException {
-    DatasetsService full = service(new CassandraDatasets(session), Long.MAX_VALUE);
+    DatasetsService full = service(stores.stores().datasets(), Long.MAX_VALUE);
     DatasetUpload upload = upload("no room", 100, 10);
 
     assertCode(ErrorCode.INSUFFICIENT_STORAGE, () -> full.add(upload));
 
-    assertThat(rows("blobs")).isZero();
+    assertThat(blobRecords()).isZero();
   }
 
   @Test
@@ -121,7 +120,7 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
             folder.resolve("staging"),
             least,
             of -> looks.incrementAndGet() < 3 ? 2 * least : least / 2);
-    DatasetsService service = service(new CassandraDatasets(session), filling);
+    DatasetsService service = service(stores.stores().datasets(), filling);
     DatasetUpload upload = upload("fills", 4 * PER_CHUNK, 15);
 
     assertThatThrownBy(() -> service.add(upload))
@@ -132,8 +131,8 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
         .hasMessageContaining("Make room");
 
     assertThat(looks.get()).isGreaterThanOrEqualTo(3);
-    assertThat(rows("blobs")).isZero();
-    assertThat(rows("blob_parts")).isZero();
+    assertThat(blobRecords()).isZero();
+    assertThat(blobFiles()).isZero();
     assertThat(service.list().datasets()).isEmpty();
     assertThat(service.storing()).isEmpty();
     assertThat(folder.resolve("staging")).isEmptyDirectory();
@@ -151,7 +150,7 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
               service[0].storing().forEach(storing -> progress.add(storing.words()));
               return Long.MAX_VALUE;
             });
-    service[0] = service(new CassandraDatasets(session), watched);
+    service[0] = service(stores.stores().datasets(), watched);
     int items = 3 * PER_CHUNK;
 
     service[0].add(upload("watched", items, 16));
@@ -224,9 +223,9 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
     assertThat(folder.resolve("staging")).isEmptyDirectory();
     assertThat(datasets.items("numbers", Split.TEST, List.of(7L), 256).samples().get(0).cells())
         .containsOnlyKeys("size", "weight", "kind");
-    assertThat(catalog.referencedBlobs()).hasSize((int) rows("blobs"));
+    assertThat(catalog.referencedBlobs()).hasSize((int) blobRecords());
     datasets.remove("numbers");
-    assertThat(rows("blobs")).isZero();
+    assertThat(blobRecords()).isZero();
   }
 
   @Test

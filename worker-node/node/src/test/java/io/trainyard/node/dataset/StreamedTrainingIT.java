@@ -17,29 +17,23 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraDatasets;
-import io.trainyard.store.cassandra.CassandraSession;
-import io.trainyard.store.redis.RedisCache;
 import io.trainyard.store.table.DatasetTable;
-import io.trainyard.store.testing.CassandraTables;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.EmbeddedTestStores;
+import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains on a dataset that exceeds the memory limit of the worker. */
 @Tag("long")
-@ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
 class StreamedTrainingIT {
   private static final int EPOCHS = 2;
@@ -47,22 +41,17 @@ class StreamedTrainingIT {
   @TempDir Path folder;
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private CassandraSession session;
-  private RedisCache redis;
+  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private DatasetCatalog catalog;
   private BlobCache cache;
   private String id;
 
   @BeforeEach
-  void store(RealServices services) {
-    services.inRedis(connection -> connection.sync().flushall());
-    session = services.cassandra(meters);
-    CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
-    redis = services.redis(meters);
-    BlobStore blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
-    DatasetTable table = new CassandraDatasets(session);
+  void store() {
+    BlobStore blobs = stores.blobs(Clock.systemUTC(), meters);
+    DatasetTable table = stores.stores().datasets();
     catalog = new DatasetCatalog(table, blobs);
-    cache = new BlobCache(redis, blobs, meters);
+    cache = new BlobCache(stores.stores().cache(), blobs, meters);
     DatasetsService datasets =
         new DatasetsService(
             table,
@@ -76,12 +65,6 @@ class StreamedTrainingIT {
             new StagingConfig(folder, 0),
             Clock.systemUTC());
     id = datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id();
-  }
-
-  @AfterEach
-  void disconnect() {
-    redis.close();
-    session.close();
   }
 
   @Test

@@ -15,17 +15,20 @@ import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobHelper;
 import io.trainyard.node.helper.JobOwner;
+import io.trainyard.store.blob.EmbeddingKey;
+import io.trainyard.store.blob.EmbeddingRows;
 import io.trainyard.store.blob.EmbeddingTable;
-import io.trainyard.store.cassandra.CassandraSession;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.redis.RedisSettings;
-import io.trainyard.store.testing.CassandraTables;
+import io.trainyard.store.testing.EmbeddedTestStores;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,11 +45,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Workers that encode a dataset, with a real Cassandra and a real Redis. */
+/** Workers that encode a dataset, connected by a real Redis. */
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
 class EncodingIT {
@@ -65,15 +69,14 @@ class EncodingIT {
   /** The workers of these tests share a process, and most tests count on one job at a time. */
   private final ComputeThreads threadsBefore = new ComputeThreads(1).install();
 
-  private CassandraSession session;
+  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private EmbeddingTable table;
   private RedisExchange exchange;
 
   @BeforeEach
   void connect(RealServices services) {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    session = services.cassandra(meters);
-    table = CassandraTables.blobs(session, Clock.systemUTC(), meters).embeddings();
+    table = stores.blobs(Clock.systemUTC(), meters).embeddings();
     exchange = new RedisExchange(services.redisSettings(LIMIT));
   }
 
@@ -83,7 +86,6 @@ class EncodingIT {
     others.shutdown();
     assertThat(others.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
     exchange.close();
-    session.close();
     threadsBefore.install().close();
   }
 
@@ -178,12 +180,13 @@ class EncodingIT {
   @Test
   void computesADamagedRowAgain() throws IOException {
     own("worker-1", () -> {});
-    session
-        .driver()
-        .execute(
-            "UPDATE trainyard.embeddings SET bytes = 0x010203 WHERE chunk_id = ? AND embedding = ? AND first_item = 12 AND items = 7",
-            pictures.manifest.training().chunks().get(1),
-            pictures.embedding.id());
+    EmbeddingKey key =
+        new EmbeddingKey(
+            pictures.manifest.training().chunks().get(1), pictures.embedding.id(), 12, 7);
+    EmbeddingRows.Stored row = table.rows().read(List.of(key)).get(0).orElseThrow();
+    table
+        .rows()
+        .write(key, new EmbeddingRows.Stored(row.worker(), ByteBuffer.allocate(3), row.crc32c()));
     assertThatThrownBy(() -> assertComplete(pictures))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("computes them again");

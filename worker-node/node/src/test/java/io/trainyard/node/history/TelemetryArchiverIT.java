@@ -11,8 +11,9 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.store.kafka.KafkaTestBroker;
-import java.nio.file.Path;
+import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,36 +23,34 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
 
-@Tag("long")
+@WithBothStores
+@SuppressWarnings("NullAway.Init")
 class TelemetryArchiverIT {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
-  @TempDir static Path home;
+  @Parameter TestStores stores;
 
   @Test
   void storesEachRecordOnceDespiteARestartAndAnOutage() throws Exception {
     InMemoryHistory inMemoryHistory = new InMemoryHistory();
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     SimpleMeterRegistry afterRestart = new SimpleMeterRegistry();
-    try (KafkaTestBroker kafka = KafkaTestBroker.start(home);
-        TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
-      try (TelemetryArchiver first = projector(kafka, inMemoryHistory, meters)) {
+    RecordLog log = stores.emptyLog();
+    try (TelemetrySender telemetry = new TelemetrySender(log, meters)) {
+      try (TelemetryArchiver first = projector(log, inMemoryHistory, meters)) {
         first.start();
         sendTelemetry(telemetry, 1, 1_000);
         await().atMost(SOON).until(() -> inMemoryHistory.size() == 2_000);
         // Otherwise the next one would write the last records again.
-        await().atMost(SOON).until(() -> committed(kafka) == 5_000);
+        await().atMost(SOON).until(() -> committed(log) == 5_000);
       }
       sendTelemetry(telemetry, 1_001, 2_000);
       inMemoryHistory.outage = true;
-      try (TelemetryArchiver second = projector(kafka, inMemoryHistory, afterRestart)) {
+      try (TelemetryArchiver second = projector(log, inMemoryHistory, afterRestart)) {
         second.start();
         await().atMost(SOON).until(() -> inMemoryHistory.refused > 0);
         await()
@@ -77,24 +76,15 @@ class TelemetryArchiverIT {
         .containsExactlyElementsOf(LongStream.rangeClosed(1, 2_000).boxed().toList());
   }
 
-  private static long committed(KafkaTestBroker kafka) throws Exception {
-    try (Admin admin = kafka.clients().admin("committed")) {
-      return admin
-          .listConsumerGroupOffsets("trainyard.history")
-          .partitionsToOffsetAndMetadata()
-          .get()
-          .values()
-          .stream()
-          .mapToLong(OffsetAndMetadata::offset)
-          .sum();
-    }
+  private static long committed(RecordLog log) {
+    return log.bookmarks(RecordLog.HISTORY_GROUP).join().values().stream().reduce(0L, Long::sum);
   }
 
   private static TelemetryArchiver projector(
-      KafkaTestBroker kafka, HistorySink sink, SimpleMeterRegistry meters) {
+      RecordLog log, HistorySink sink, SimpleMeterRegistry meters) {
     // Attempt 0 stands for an attempt whose lines do not count.
     return new TelemetryArchiver(
-        kafka.log(), sink, (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
+        log, sink, (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
   }
 
   private static void sendTelemetry(TelemetrySender telemetry, long from, long to)

@@ -6,31 +6,35 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.EventStreams.Subscription;
 import io.trainyard.node.service.ServerSentEvent;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
-/** Clients of the live stream of a real broker. */
+/** Clients of the live stream of a real log. */
+@WithBothStores
+@SuppressWarnings("NullAway.Init")
 abstract class LiveStreamClients {
   static final Duration SOON = Duration.ofSeconds(20);
-  @TempDir static Path home;
   static LiveStreamFixture fixture;
 
-  @BeforeAll
-  static void start() throws Exception {
-    fixture = LiveStreamFixture.start(home);
+  @Parameter TestStores stores;
+
+  @BeforeParameterizedClassInvocation
+  static void start(TestStores stores) throws Exception {
+    fixture = LiveStreamFixture.start(stores.emptyLog());
     await().atMost(SOON).until(() -> accepts(null));
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void end() throws Exception {
     fixture.close();
   }

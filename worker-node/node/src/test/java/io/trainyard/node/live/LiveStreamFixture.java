@@ -19,33 +19,29 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.TelemetrySender;
-import io.trainyard.store.kafka.KafkaTestBroker;
-import java.nio.file.Path;
+import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A node without HTTP: a real Kafka broker with a journal, telemetry and event streams. */
+/** A node without HTTP: a real log with a journal, telemetry and event streams. */
 final class LiveStreamFixture implements AutoCloseable {
   static final LiveStreamLimits LIMITS = new LiveStreamLimits(32, 1_024, Duration.ofSeconds(2));
 
-  final KafkaTestBroker kafka;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final LogJournal journal;
   final TelemetrySender telemetry;
   final LiveStream live;
 
-  private LiveStreamFixture(KafkaTestBroker kafka) {
-    this.kafka = kafka;
-    this.journal = new LogJournal(kafka.log());
-    this.telemetry = new TelemetrySender(kafka.log(), meters);
-    this.live =
-        new LiveStream(kafka.log(), "cluster", new JournalRunStates(journal), meters, LIMITS);
+  private LiveStreamFixture(RecordLog log) {
+    this.journal = new LogJournal(log);
+    this.telemetry = new TelemetrySender(log, meters);
+    this.live = new LiveStream(log, "cluster", new JournalRunStates(journal), meters, LIMITS);
   }
 
-  static LiveStreamFixture start(Path home) throws Exception {
-    LiveStreamFixture fixture = new LiveStreamFixture(KafkaTestBroker.start(home));
+  static LiveStreamFixture start(RecordLog log) throws Exception {
+    LiveStreamFixture fixture = new LiveStreamFixture(log);
     fixture.live.start();
     fixture.journal.start().get(10, TimeUnit.SECONDS);
     return fixture;
@@ -125,6 +121,5 @@ final class LiveStreamFixture implements AutoCloseable {
     live.close();
     journal.close();
     telemetry.close();
-    kafka.close();
   }
 }

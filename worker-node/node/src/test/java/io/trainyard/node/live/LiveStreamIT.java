@@ -167,7 +167,7 @@ class LiveStreamIT extends LiveStreamClients {
   void omitsEventsOfALostAttemptThatDoNotCount() throws Exception {
     Owner lost = fixture.running("twice");
     sendTelemetry("twice", 1, 20);
-    // Lines that reach Kafka after the start of the next attempt do not count.
+    // Lines that reach the log after the start of the next attempt do not count.
     assertThat(fixture.telemetry.flush(SOON)).isTrue();
     fixture.append(new CheckpointSaved("twice", 1, lost, new Checkpoint("c", 1, 1, 10, null)));
     fixture.append(new AttemptLost("twice", 1, lost, "WORKER_LOST"));

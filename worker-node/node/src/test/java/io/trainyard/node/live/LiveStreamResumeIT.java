@@ -14,14 +14,10 @@ import io.trainyard.node.service.ServerSentEvent;
 import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Streams that go on from an id, and the gaps that they report. */
@@ -115,16 +111,12 @@ class LiveStreamResumeIT extends LiveStreamClients {
   }
 
   @Test
-  void reportsAGapForRecordsThatKafkaHasDeleted() throws Exception {
+  void reportsAGapForRecordsThatTheLogHasDeleted() throws Exception {
     fixture.running("old");
     sendTelemetry("old", 1, 40);
     fixture.telemetry.flush(SOON);
-    int partition = Partition.ofKey(Topics.LOGS, "old").number();
-    TopicPartition logs = new TopicPartition(Topics.LOGS.topicName(), partition);
     long keep = fixture.telemetry.logsPosition("old").offset() - 10;
-    try (Admin admin = fixture.kafka.clients().admin("delete")) {
-      admin.deleteRecords(Map.of(logs, RecordsToDelete.beforeOffset(keep))).all().get();
-    }
+    stores.deleteBefore(Partition.ofKey(Topics.LOGS, "old"), keep);
     replaceRecentEvents();
 
     double before = declared(LiveEventJson.GAP);
@@ -165,7 +157,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
     assertThat(states(ofEnded)).containsExactly("CANCELLED");
   }
 
-  /** The node sends the latest 8,192 events without Kafka. */
+  /** The node sends the latest 8,192 events without the log. */
   private static void replaceRecentEvents() throws Exception {
     fixture.running("busier");
     for (int sent = 0; sent < 9_000; sent += 3_000) {

@@ -19,50 +19,48 @@ import io.trainyard.node.run.FinishedRun;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.store.kafka.KafkaTestBroker;
 import io.trainyard.store.log.Partition;
-import java.nio.file.Path;
+import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
 /** Measures how long a starting node needs to replay the journal of 10,000 old runs. */
 @Tag("long")
+@WithBothStores
+@SuppressWarnings("NullAway.Init")
 class JournalStartIT {
   private static final int RUNS = 10_000;
   private static final int CHECKPOINTS = 5;
   private static final Owner OWNER = new Owner("worker-1", 0);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  @TempDir static Path home;
-  private static KafkaTestBroker kafka;
+  private static RecordLog log;
 
-  @BeforeAll
-  static void start() throws Exception {
-    kafka = KafkaTestBroker.start(home.resolve("box"));
+  @Parameter TestStores stores;
+
+  @BeforeParameterizedClassInvocation
+  static void start(TestStores stores) {
+    log = stores.emptyLog();
     writeOldRuns();
-  }
-
-  @AfterAll
-  static void end() throws Exception {
-    kafka.close();
   }
 
   /** The first start also loads and compiles the code; the others show the reading itself. */
   @RepeatedTest(3)
   void replaysAllRunsInOrder() throws Exception {
-    try (LogJournal journal = new LogJournal(kafka.log());
+    try (LogJournal journal = new LogJournal(log);
         LiveStream live =
             new LiveStream(
-                kafka.log(),
+                log,
                 "cluster",
                 new JournalRunStates(journal),
                 new SimpleMeterRegistry(),
@@ -81,12 +79,16 @@ class JournalStartIT {
   }
 
   private static void writeOldRuns() {
-    RecordSender sender = new RecordSender(kafka.log(), "old-runs", LIMIT);
+    RecordSender sender = new RecordSender(log, "old-runs", LIMIT);
     List<CompletableFuture<?>> sent = new ArrayList<>();
     sent.add(send(sender, new WorkerStarted("worker-1", "http://127.0.0.1:8000", 1)));
     for (int i = 0; i < RUNS; i++) {
       for (JournalEvent event : run("run-" + i).events()) {
         sent.add(send(sender, event));
+      }
+      if (i % 1_000 == 0) {
+        // A writer holds only so many records.
+        sent.get(sent.size() - 1).join();
       }
     }
     sent.forEach(CompletableFuture::join);

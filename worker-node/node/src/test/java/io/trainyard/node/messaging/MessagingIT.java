@@ -1,17 +1,12 @@
 package io.trainyard.node.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -31,65 +26,64 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.store.kafka.KafkaTestBroker;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.Reading;
+import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 import org.slf4j.LoggerFactory;
 
-/** The journal, telemetry and status with a real broker, and at last without it. */
-class MessagingIT extends MessagingFixture {
-  private static final int OUTAGE = 100;
+/** The journal, telemetry and test records with a real log. */
+@WithBothStores
+@SuppressWarnings("NullAway.Init")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MessagingIT {
+  private static final Duration SOON = Duration.ofSeconds(20);
+  private static RecordLog log;
 
+  @Parameter TestStores stores;
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
-  @Test
-  @Order(2)
-  void reportsKafkasStatus() {
-    // The first request about a group makes Kafka create the topic of the group offsets.
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(probe.status().status()).isEqualTo(Health.State.UP));
-
-    KafkaStatus status = probe.status();
-
-    assertThat(status.why()).isNull();
-    assertThat(status.status()).isEqualTo(Health.State.UP);
-    assertThat(status.brokers()).hasSize(1);
-    assertThat(status.controller()).isNotNull();
-    assertThat(status.topics())
-        .extracting(KafkaStatus.Topic::name)
-        .containsExactlyElementsOf(Topics.names());
-    assertThat(status.lag()).isEqualTo(new KafkaStatus.GroupLag(Topics.WORKER_GROUP, 0, 0));
+  @BeforeParameterizedClassInvocation
+  static void open(TestStores stores) {
+    log = stores.emptyLog();
   }
 
   @Test
   @Order(2)
   void sendsATestRecordAndReportsItsPosition() {
-    TestRecord first = probe.sendTestRecord();
-    TestRecord second = probe.sendTestRecord();
+    try (LogDiagnostics probe = new LogDiagnostics(log, "node-1", Clock.systemUTC())) {
+      TestRecord first = probe.sendTestRecord();
+      TestRecord second = probe.sendTestRecord();
 
-    assertThat(first.topic()).isEqualTo(Topics.TEST.topicName());
-    assertThat(second.offset()).isEqualTo(first.offset() + 1);
-    assertThat(second.milliseconds()).isBetween(0.0, 4_000.0);
+      assertThat(first.topic()).isEqualTo(Topics.TEST.topicName());
+      assertThat(second.offset()).isEqualTo(first.offset() + 1);
+      assertThat(second.milliseconds()).isBetween(0.0, 4_000.0);
+    }
   }
 
   @Test
   @Order(2)
   void writesAllMetricsOfARunToOnePartition() throws Exception {
-    try (TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
+    try (TelemetrySender telemetry = new TelemetrySender(log, meters)) {
       StreamPosition begin = telemetry.metricsPosition("run-7");
       for (int i = 1; i <= 100; i++) {
         telemetry.sendMetric(point("run-7", i));
@@ -116,7 +110,7 @@ class MessagingIT extends MessagingFixture {
     RunResult result =
         new RunResult(
             "m", 1, 1, 1, 10, 0.1, 0.9, 0.9, 0.2, confusion, 1000, new PhaseTimes(0, 1, 0, 0, 0));
-    try (LogJournal journal = new LogJournal(kafka.log())) {
+    try (LogJournal journal = new LogJournal(log)) {
       journal.start().join();
       Owner owner =
           new Owner(
@@ -127,7 +121,7 @@ class MessagingIT extends MessagingFixture {
       append(journal, new Started("wide", 1, owner, 0, RunScenario.START, RunScenario.START));
       append(journal, new Succeeded("wide", 1, owner, result));
     }
-    try (LogJournal another = new LogJournal(kafka.log())) {
+    try (LogJournal another = new LogJournal(log)) {
       another.start().join();
       assertThat(another.registry().find("wide").orElseThrow().phase())
           .isEqualTo(new RunPhase.Succeeded(result));
@@ -138,14 +132,14 @@ class MessagingIT extends MessagingFixture {
   @Order(2)
   void aWorkerReadsOnlyWhatFollowsTheOldestOpenRun() {
     long open;
-    try (LogJournal master = new LogJournal(kafka.log())) {
+    try (LogJournal master = new LogJournal(log)) {
       master.start().join();
       append(master, Submitted.of("over", RunScenario.spec(), "hash"));
       append(master, new CancelRequested("over"));
       open = append(master, Submitted.of("open", RunScenario.spec(), "hash"));
       master.saveWorkerStart().join();
     }
-    try (LogJournal worker = new LogJournal(kafka.log())) {
+    try (LogJournal worker = new LogJournal(log)) {
       RunRegistry registry = worker.startForWorker().join();
 
       assertThat(worker.firstOffset()).isEqualTo(open);
@@ -157,10 +151,10 @@ class MessagingIT extends MessagingFixture {
   @Test
   @Order(3)
   void aRecordOfANewerVersionRequiresAnUpgrade() throws Exception {
-    try (LogJournal journal = new LogJournal(kafka.log())) {
+    try (LogJournal journal = new LogJournal(log)) {
       journal.start().join();
       assertThat(journal.needsUpgrade()).isFalse();
-      LogWriter writer = kafka.log().writer("newer", SOON, Duration.ZERO);
+      LogWriter writer = log.writer("newer", SOON, Duration.ZERO);
       byte[] protocol = "4".getBytes(StandardCharsets.US_ASCII);
       byte[] value = "{}".getBytes(StandardCharsets.UTF_8);
       long offset = writer.send(new NewRecord(Partition.JOURNAL, null, protocol, value)).get();
@@ -202,55 +196,7 @@ class MessagingIT extends MessagingFixture {
         .returns("about\na run\u001b[2J loss=0.5", LogLine::message);
   }
 
-  @Test
-  @Order(OUTAGE)
-  void staysResponsiveWithoutAnyBroker() throws Exception {
-    try (TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
-      telemetry.sendMetric(point("run-9", 1));
-      telemetry.flush(SOON);
-      kafka.box().stopService(KafkaTestBroker.BROKER);
-      await().atMost(SOON).until(() -> kafka.box().status(KafkaTestBroker.BROKER).pid() == null);
-
-      // Repeated, because the machine may have stalled during the first call.
-      await()
-          .atMost(SOON.multipliedBy(3))
-          .untilAsserted(MessagingIT::reportsTheOutageWithinFiveSeconds);
-      long start = System.nanoTime();
-      telemetry.sendNow();
-      for (int i = 2; i <= 50_001; i++) {
-        telemetry.sendMetric(point("run-9", i));
-      }
-      Duration elapsed = since(start);
-
-      assertThat(elapsed).isLessThan(Duration.ofSeconds(2));
-    }
-    assertThat(meters.counter(MetricNames.TELEMETRY_LOST, "topic", "trainyard.metrics").count())
-        .isPositive();
-  }
-
-  private static void reportsTheOutageWithinFiveSeconds() {
-    long start = System.nanoTime();
-    KafkaStatus status = probe.status();
-    Duration asked = since(start);
-    start = System.nanoTime();
-    assertThatThrownBy(() -> probe.sendTestRecord())
-        .isInstanceOfSatisfying(
-            TrainyardException.class,
-            e -> assertThat(e.code()).isEqualTo(ErrorCode.KAFKA_UNAVAILABLE));
-    Duration sent = since(start);
-
-    System.out.printf("no broker: status %s, test record %s%n", asked, sent);
-    assertThat(status.status()).isEqualTo(Health.State.DOWN);
-    assertThat(status.why()).isNotBlank();
-    assertThat(asked).isLessThan(Duration.ofSeconds(5));
-    assertThat(sent).isLessThan(Duration.ofSeconds(5));
-  }
-
-  private static Duration since(long nanos) {
-    return Duration.ofNanos(System.nanoTime() - nanos);
-  }
-
-  private static Metric point(String runId, long i) {
+  static Metric point(String runId, long i) {
     return new Metric.Iteration(
         runId, 1, i, "worker-1", 1, 1, i, 1_000, 0.5, 100, Instant.parse("2026-01-01T00:00:00Z"));
   }
@@ -258,7 +204,7 @@ class MessagingIT extends MessagingFixture {
   private static List<LogRecord> read(Topics topic, StreamPosition from, int count) {
     List<LogRecord> records = new ArrayList<>();
     Partition partition = new Partition(topic, from.partition());
-    try (LogReader consumer = kafka.log().reader("read", Reading.CATCH_UP)) {
+    try (LogReader consumer = log.reader("read", Reading.CATCH_UP)) {
       consumer.assign(List.of(partition));
       consumer.seek(partition, from.offset());
       await()

@@ -12,8 +12,6 @@ import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +21,10 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run on a table with texts and without an encoder, which needs no weights. */
 @Tag("long")
-@ExtendWith(RealServicesExtension.class)
 class EncodedTrainingIT {
   private static final int ROWS = 1_500;
   private static final List<String> WORDS =
@@ -39,10 +35,8 @@ class EncodedTrainingIT {
   @TempDir static Path folder;
 
   @Test
-  void aRunThatIsPausedWhileItEncodesAndWhileItLearnsEndsWithTheSameModel(RealServices services)
-      throws Exception {
-    RealWorker.run(
-        services, folder, (resources, datasets) -> pauses(resources, storeReviews(datasets)));
+  void aRunThatIsPausedWhileItEncodesAndWhileItLearnsEndsWithTheSameModel() throws Exception {
+    RealWorker.run(folder, (resources, datasets) -> pauses(resources, storeReviews(datasets)));
   }
 
   private static void pauses(EngineTrainingBackend.TrainingResources resources, String dataset)

@@ -12,26 +12,19 @@ import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraDatasets;
-import io.trainyard.store.cassandra.CassandraSession;
-import io.trainyard.store.kafka.KafkaTestBroker;
-import io.trainyard.store.redis.RedisCache;
-import io.trainyard.store.redis.RedisExchange;
+import io.trainyard.store.embedded.EmbeddedStores;
 import io.trainyard.store.table.DatasetTable;
-import io.trainyard.store.testing.CassandraTables;
-import io.trainyard.store.testing.RealServices;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Gives a test what a worker's trainings need, with a real Kafka, Cassandra and Redis. */
+/** Gives a test what a worker's trainings need, with embedded stores. */
 final class RealWorker {
   private RealWorker() {}
 
@@ -40,18 +33,14 @@ final class RealWorker {
         throws Exception;
   }
 
-  static void run(RealServices services, Path folder, Use test) throws Exception {
+  static void run(Path folder, Use test) throws Exception {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     ExecutorService background = Executors.newSingleThreadExecutor();
-    try (KafkaTestBroker kafka = KafkaTestBroker.start(Files.createTempDirectory(folder, "kafka"));
-        TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters);
-        CassandraSession session = services.cassandra(meters);
-        RedisCache redis = services.redis(meters);
-        RedisExchange exchange = new RedisExchange(services.redisSettings(Duration.ofSeconds(1)))) {
-      CassandraTables.truncate(session, "datasets", "blobs", "blob_parts", "embeddings");
-      BlobStore blobs = CassandraTables.blobs(session, Clock.systemUTC(), meters);
-      DatasetTable table = new CassandraDatasets(session);
-      BlobCache cache = new BlobCache(redis, blobs, meters);
+    try (Stores stores = EmbeddedStores.open(folder.resolve("store"), Clock.systemUTC(), meters);
+        TelemetrySender telemetry = new TelemetrySender(stores.log(), meters)) {
+      BlobStore blobs = stores.blobs();
+      DatasetTable table = stores.datasets();
+      BlobCache cache = new BlobCache(stores.cache(), blobs, meters);
       try (DatasetLoader data =
           new DatasetLoader(
               new DatasetCatalog(table, blobs),
@@ -67,7 +56,7 @@ final class RealWorker {
                 meters,
                 Clock.systemUTC(),
                 background,
-                exchange,
+                stores.exchange(),
                 file -> {
                   throw new AssertionError("these runs need no weights");
                 });

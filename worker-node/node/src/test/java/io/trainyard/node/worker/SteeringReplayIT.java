@@ -19,20 +19,16 @@ import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that are steered before their first checkpoint, in the real engine. */
 @Tag("long")
-@ExtendWith(RealServicesExtension.class)
 class SteeringReplayIT {
   private static final int STEERED_BEFORE_STEP = 12;
   private static final double RATE = 0.02;
@@ -40,15 +36,13 @@ class SteeringReplayIT {
   @TempDir static Path folder;
 
   @Test
-  void theNextAttemptAppliesTheSteeringAtTheSameIterationWithoutACheckpoint(RealServices services)
-      throws Exception {
-    onWorker(services, SteeringReplayIT::replaysSteering);
+  void theNextAttemptAppliesTheSteeringAtTheSameIterationWithoutACheckpoint() throws Exception {
+    onWorker(SteeringReplayIT::replaysSteering);
   }
 
   @Test
-  void aRunThatIsSteeredToAHugeRateFailsAndCanBeContinuedFromItsBestNetwork(RealServices services)
-      throws Exception {
-    onWorker(services, SteeringReplayIT::continuesAfterDivergence);
+  void aRunThatIsSteeredToAHugeRateFailsAndCanBeContinuedFromItsBestNetwork() throws Exception {
+    onWorker(SteeringReplayIT::continuesAfterDivergence);
   }
 
   private static void replaysSteering(
@@ -110,9 +104,8 @@ class SteeringReplayIT {
     void run(EngineTrainingBackend.TrainingResources resources, String dataset) throws Exception;
   }
 
-  private void onWorker(RealServices services, WorkerTest test) throws Exception {
+  private void onWorker(WorkerTest test) throws Exception {
     RealWorker.run(
-        services,
         folder,
         (resources, datasets) ->
             test.run(resources, datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id()));

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.topic.Topics;
-import java.nio.file.Path;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,31 +22,25 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How topics are set up, and how their retention changes. */
+@ExtendWith(RealServicesExtension.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
 class TopicSettingsIT {
   private static final Duration SOON = Duration.ofSeconds(20);
 
-  @TempDir static Path home;
   private static KafkaTestBroker kafka;
 
   @BeforeAll
-  static void start() throws Exception {
-    kafka = KafkaTestBroker.start(home);
-  }
-
-  @AfterAll
-  static void end() throws Exception {
-    kafka.close();
+  static void start(RealServices services) {
+    kafka = services.kafka().reset();
   }
 
   private static final long WEEK = Duration.ofDays(7).toMinutes();

@@ -3,7 +3,6 @@ package io.trainyard.node.master.predict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.Prediction;
@@ -12,28 +11,21 @@ import io.trainyard.node.run.RunScenario;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraSession;
-import io.trainyard.store.testing.CassandraTables;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.TestStores;
 import java.nio.ByteBuffer;
-import java.time.Clock;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Predictions with a model in a real Cassandra. */
-@ExtendWith(RealServicesExtension.class)
+/** Predictions with a model in real stores. */
 class StoredModelLoaderIT {
   private static final Item BLANK = new Item.Values(Collections.nCopies(16, 0));
 
   @Test
-  void predictsWithAStoredModelAndReportsAMissingOne(RealServices services) throws Exception {
-    SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    try (CassandraSession session = services.cassandra(meters)) {
-      BlobStore store = CassandraTables.blobs(session, Clock.systemUTC(), meters);
+  void predictsWithAStoredModelAndReportsAMissingOne() throws Exception {
+    try (TestStores stores = TestStores.embedded()) {
+      BlobStore store = stores.stores().blobs();
       byte[] file = SmallModel.file(7);
       BlobRecord blob = store.putVerified(BlobKind.MODEL, ByteBuffer.wrap(file), Map.of());
       RunScenario scenario = new RunScenario();

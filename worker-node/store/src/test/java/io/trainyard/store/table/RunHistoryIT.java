@@ -1,57 +1,40 @@
-package io.trainyard.store.cassandra;
+package io.trainyard.store.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.store.table.MetricPosition;
-import io.trainyard.store.table.RunHistory;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.Samples;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.Parameter;
 
-@ExtendWith(RealServicesExtension.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@WithBothStores
 @SuppressWarnings("NullAway.Init")
 class RunHistoryIT {
-  private static final Instant NOON = Instant.parse("2026-11-23T12:00:00Z");
+  private static final Instant NOON = Samples.NOON;
 
-  private CassandraSession session;
+  @Parameter TestStores stores;
+  private final String run = UUID.randomUUID().toString();
   private RunHistory history;
-  private String run;
-
-  @BeforeAll
-  void connect(RealServices services) {
-    session = services.cassandra(new SimpleMeterRegistry());
-    history = new RunHistory(new CassandraHistory(session));
-  }
 
   @BeforeEach
-  void newRun() {
-    run = UUID.randomUUID().toString();
-  }
-
-  @AfterAll
-  void disconnect() {
-    session.close();
+  void connect() {
+    history = stores.stores().history();
   }
 
   private Metric point(int attempt, long sequence) {
-    return new Metric.Iteration(
-        run, attempt, sequence, "worker-1", 1, 2, sequence * 10, 1000, 0.5, 1234.5, NOON);
+    return Samples.point(run, attempt, sequence);
   }
 
   private LogLine line(@Nullable String runId, @Nullable Integer attempt, long sequence) {
@@ -139,6 +122,18 @@ class RunHistoryIT {
     assertThat(history.lastLines(run, 1, 4)).isEqualTo(lines.subList(26, 30));
     assertThat(history.lastLines(run, 2, 4)).containsExactly(lines.get(30));
     assertThat(history.lastLines(run, 3, 4)).isEmpty();
+  }
+
+  @Test
+  void passesOnEachLineOfALongLogOnceAndListsItsRun() {
+    history.appendLogs(Samples.longLog(run)).join();
+    history.appendLogs(Samples.longLog(run).subList(0, 10)).join();
+
+    List<LogLine> lines = Samples.lines(stores.stores(), run);
+
+    assertThat(lines).hasSize(2_600);
+    assertThat(Set.copyOf(lines)).isEqualTo(Set.copyOf(Samples.longLog(run)));
+    assertThat(history.runIds()).contains(run);
   }
 
   @Test

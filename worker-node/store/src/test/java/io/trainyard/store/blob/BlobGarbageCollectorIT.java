@@ -1,40 +1,36 @@
-package io.trainyard.store.cassandra;
+package io.trainyard.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.store.StoreMetrics;
-import io.trainyard.store.blob.BlobGarbageCollector;
-import io.trainyard.store.blob.BlobKind;
-import io.trainyard.store.blob.BlobRetention;
-import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.blob.DroppedCheckpoints;
-import io.trainyard.store.blob.EmbeddingKey;
-import io.trainyard.store.blob.EmbeddingTable;
-import io.trainyard.store.blob.TimestampedBlobRecord;
-import io.trainyard.store.testing.CassandraTables;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.store.testing.Samples;
+import io.trainyard.store.testing.TestStores;
+import io.trainyard.store.testing.WithBothStores;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@ExtendWith(RealServicesExtension.class)
+@WithBothStores
 @SuppressWarnings("NullAway.Init")
 class BlobGarbageCollectorIT {
   private static final Duration DAY = Duration.ofHours(25);
@@ -49,23 +45,17 @@ class BlobGarbageCollectorIT {
    */
   private Instant begin = Instant.now().minus(Duration.ofDays(10));
 
-  private CassandraSession session;
+  @Parameter TestStores stores;
   private BlobStore store;
 
   @BeforeEach
-  void connect(RealServices services) {
-    session = services.cassandra(meters);
+  void connect() {
+    stores.emptyBlobs();
     store = storeAt(Duration.ZERO);
-    CassandraTables.truncate(session, "blobs", "blob_parts", "under_replicated");
-  }
-
-  @AfterEach
-  void disconnect() {
-    session.close();
   }
 
   private BlobStore storeAt(Duration later) {
-    return CassandraTables.blobs(session, clockAt(later), meters);
+    return stores.blobs(clockAt(later), meters);
   }
 
   private Clock clockAt(Duration later) {
@@ -98,21 +88,15 @@ class BlobGarbageCollectorIT {
   }
 
   private static ByteBuffer noise(long seed) {
-    byte[] bytes = new byte[1_500_000];
-    new Random(seed).nextBytes(bytes);
-    return ByteBuffer.wrap(bytes);
+    return Samples.noise(1_500_000, seed);
   }
 
   private String put(long seed) {
     return store.put(BlobKind.CHECKPOINT, noise(seed), Map.of()).id();
   }
 
-  private int partsOf(String id) {
-    return session
-        .driver()
-        .execute("SELECT part FROM trainyard.blob_parts WHERE blob_id = ?", id)
-        .all()
-        .size();
+  private boolean hasBytes(String id) {
+    return store.storage().bytes().ids().contains(id);
   }
 
   @Test
@@ -128,7 +112,7 @@ class BlobGarbageCollectorIT {
     collectAt(Duration.ofHours(2).plus(DAY));
 
     assertThat(store.find(forgotten)).isEmpty();
-    assertThat(partsOf(forgotten)).isZero();
+    assertThat(hasBytes(forgotten)).isFalse();
     assertThat(store.readRaw(used)).contains(noise(2));
     assertThat(meters.counter(StoreMetrics.BLOBS_COLLECTED, "outcome", "removed").count())
         .isEqualTo(1);
@@ -176,7 +160,7 @@ class BlobGarbageCollectorIT {
     collectDroppedAfter(600);
 
     assertThat(store.find(id)).isEmpty();
-    assertThat(partsOf(id)).isZero();
+    assertThat(hasBytes(id)).isFalse();
     assertThat(dropped.ids()).isEmpty();
     assertThat(store.readRaw(notInTheJournalYet)).contains(noise(9));
   }
@@ -227,7 +211,7 @@ class BlobGarbageCollectorIT {
   }
 
   @Test
-  void listsTheBlobsOfAllSlicesOfTheRingOnce() {
+  void listsEachOfManyBlobsOnce() {
     List<String> ids =
         IntStream.range(0, 300)
             .parallel()
@@ -235,9 +219,8 @@ class BlobGarbageCollectorIT {
             .map(bytes -> store.put(BlobKind.MODEL, bytes, Map.of()).id())
             .toList();
 
-    assertThat(new CassandraBlobs(session, Clock.systemUTC(), meters).partTable().ids())
-        .containsExactlyInAnyOrderElementsOf(ids);
-    assertThat(new CassandraBlobs(session, Clock.systemUTC(), meters).blobTable().allWithQuorum())
+    assertThat(store.storage().bytes().ids()).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(store.storage().records().allWithQuorum())
         .extracting(version -> version.blob().id())
         .containsExactlyInAnyOrderElementsOf(ids);
   }
@@ -252,6 +235,69 @@ class BlobGarbageCollectorIT {
 
     assertThat(store.readRaw(id)).contains(noise(3));
     assertThat(store.find(id).orElseThrow().attributes()).containsOnly(Map.entry("run", "second"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {BlobRecords.class, BlobBytes.class})
+  void keepsABlobThatIsStoredAgainJustBeforeADeletionFrom(Class<?> table) {
+    String id = putAndMark(13);
+    BlobStore other = store;
+    List<BlobRecord> again = new ArrayList<>();
+    store =
+        withStepBefore(
+            table,
+            "deleteWrittenUntil",
+            () -> again.add(other.put(BlobKind.CHECKPOINT, noise(13), Map.of())));
+
+    collectAt(DAY.multipliedBy(2));
+
+    assertThat(again).hasSize(1);
+    assertThat(other.readRaw(id)).contains(noise(13));
+  }
+
+  @Test
+  void keepsABlobWhoseOldVersionIsDeletedWhileItIsStoredAgain() {
+    String id = putAndMark(14);
+
+    withStepBefore(BlobStorage.class, "writeRecord", () -> collectAt(DAY.multipliedBy(2)))
+        .put(BlobKind.CHECKPOINT, noise(14), Map.of());
+
+    assertThat(meters.counter(StoreMetrics.BLOBS_COLLECTED, "outcome", "removed").count()).isOne();
+    assertThat(store.readRaw(id)).contains(noise(14));
+  }
+
+  /** A real deletion is minutes after the mark. The times of files need some milliseconds. */
+  private String putAndMark(long seed) {
+    String id = put(seed);
+    collectAt(Duration.ofHours(2));
+    Instant later = Instant.now().plusMillis(50);
+    await().until(() -> Instant.now().isAfter(later));
+    return id;
+  }
+
+  /** The same blobs, with a step of another node before each call of this method. */
+  private BlobStore withStepBefore(Class<?> type, String method, Runnable step) {
+    BiConsumer<Class<?>, String> before =
+        (called, name) -> {
+          if (called == type && name.equals(method)) {
+            step.run();
+          }
+        };
+    BlobStorage storage = (BlobStorage) watched(BlobStorage.class, store.storage(), before);
+    return new BlobStore(storage, store.embeddings().rows(), clockAt(Duration.ZERO), meters);
+  }
+
+  private static Object watched(Class<?> type, Object real, BiConsumer<Class<?>, String> before) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) -> {
+          before.accept(type, method.getName());
+          Object result = method.invoke(real, arguments);
+          return result instanceof BlobRecords || result instanceof BlobBytes
+              ? watched(method.getReturnType(), result, before)
+              : result;
+        });
   }
 
   @Test
@@ -296,29 +342,14 @@ class BlobGarbageCollectorIT {
   void deletesPartsThatAnUnfinishedPutLeft() {
     begin = Instant.now();
     String id = put(7);
-    session.driver().execute("DELETE FROM trainyard.blobs WHERE id = ?", id);
+    store.storage().records().deleteWrittenUntil(id, TimestampedBlobRecord.toMicros(Instant.now()));
 
     collectAt(Duration.ofHours(2));
-    assertThat(partsOf(id)).isEqualTo(2);
+    assertThat(hasBytes(id)).isTrue();
     collectAt(DAY);
 
-    assertThat(partsOf(id)).isZero();
+    assertThat(hasBytes(id)).isFalse();
     put(7);
     assertThat(store.readRaw(id)).contains(noise(7));
-  }
-
-  @Test
-  void deletesPartsOfALargeCheckpoint() {
-    begin = Instant.now();
-    ByteBuffer part = ByteBuffer.allocate(BlobPartTable.PART_BYTES);
-    for (int i = 0; i < 60; i++) {
-      new CassandraBlobs(session, Clock.systemUTC(), meters)
-          .partTable()
-          .writeWithQuorum("large", i, part, TimestampedBlobRecord.toMicros(begin));
-    }
-
-    collectAt(DAY);
-
-    assertThat(partsOf("large")).isZero();
   }
 }
