@@ -175,7 +175,7 @@ final class SqliteLogReader implements LogReader {
         });
   }
 
-  /** Fails as slowly as Kafka does: callers log the failure, and try again at once. */
+  /** A failure first waits a while for a change, because callers log it and try again at once. */
   private <T> T ask(Supplier<T> request) {
     try {
       return request.get();
@@ -183,7 +183,10 @@ final class SqliteLogReader implements LogReader {
       throw e;
     } catch (LogException e) {
       try {
-        Thread.sleep(FAILURE_DELAY.toMillis());
+        changes.drainPermits();
+        if (!wokenUp.get()) {
+          var unused = changes.tryAcquire(FAILURE_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+        }
       } catch (InterruptedException interrupt) {
         Thread.currentThread().interrupt();
       }

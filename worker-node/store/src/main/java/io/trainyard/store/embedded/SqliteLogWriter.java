@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -36,11 +37,11 @@ final class SqliteLogWriter implements LogWriter {
 
   // Guarded by this.
   private final Deque<Waiting> waiting = new ArrayDeque<>();
-  private long decided;
   private @Nullable ScheduledFuture<?> nextWrite;
   private boolean closed;
 
-  private record Waiting(NewRecord record, long deadline, CompletableFuture<Long> offset) {}
+  private record Waiting(
+      NewRecord record, long deadline, CompletableFuture<Long> offset, CountDownLatch decided) {}
 
   /**
    * @param log appends all records or none, and returns their offsets
@@ -70,7 +71,7 @@ final class SqliteLogWriter implements LogWriter {
       writeAfter(linger);
     }
     long deadline = System.nanoTime() + deliveryTimeout.toNanos();
-    waiting.add(new Waiting(record, deadline, new CompletableFuture<>()));
+    waiting.add(new Waiting(record, deadline, new CompletableFuture<>(), new CountDownLatch(1)));
     return waiting.getLast().offset;
   }
 
@@ -112,11 +113,9 @@ final class SqliteLogWriter implements LogWriter {
   }
 
   private synchronized void remove(int count, Duration delayOfTheRest) {
-    for (int i = 0; i < count; i++) {
-      waiting.poll();
+    for (int i = 0; i < count && !waiting.isEmpty(); i++) {
+      waiting.remove().decided.countDown();
     }
-    decided += count;
-    notifyAll();
     if (!waiting.isEmpty()) {
       writeAfter(delayOfTheRest);
     }
@@ -127,14 +126,17 @@ final class SqliteLogWriter implements LogWriter {
     awaitEarlier(deliveryTimeout);
   }
 
-  private synchronized void awaitEarlier(Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    long wanted = decided + waiting.size();
-    writeAfter(Duration.ZERO);
-    try {
-      while (decided < wanted && !closed && deadline - System.nanoTime() > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+  private void awaitEarlier(Duration timeout) {
+    Waiting last;
+    synchronized (this) {
+      if (waiting.isEmpty()) {
+        return;
       }
+      last = waiting.getLast();
+      writeAfter(Duration.ZERO);
+    }
+    try {
+      var unused = last.decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -148,9 +150,9 @@ final class SqliteLogWriter implements LogWriter {
       closed = true;
       left = List.copyOf(waiting);
       waiting.clear();
-      notifyAll();
     }
     thread.shutdownNow();
     left.forEach(one -> one.offset.completeExceptionally(new LogException("closed", null)));
+    left.forEach(one -> one.decided.countDown());
   }
 }
