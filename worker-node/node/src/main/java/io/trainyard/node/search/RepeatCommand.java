@@ -5,14 +5,17 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.run.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The command that trains a model like that of a trial again. */
 final class RepeatCommand {
@@ -22,7 +25,7 @@ final class RepeatCommand {
     RunSpec spec = trial.spec();
     List<String> words = new ArrayList<>();
     words.add("trainyard train " + spec.model().name().toLowerCase(Locale.ROOT));
-    words.add("--dataset " + quoted(spec.dataset()));
+    words.add("--dataset " + quoted(sameVersion(spec.dataset(), trial.datasetId())));
     Hyperparameters settings = withEpochsLearned(trial);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {
       if (isNeeded(known, settings)) {
@@ -33,6 +36,18 @@ final class RepeatCommand {
       words.add("--workers " + spec.workers());
     }
     return String.join(" ", words);
+  }
+
+  /** A run on version 1 records the plain name, which means a later version once there is one. */
+  static String sameVersion(String ref, @Nullable String id) {
+    if (id == null
+        || id.startsWith(ref)
+        || ref.equals(TaskRequest.DEFAULT_DATASET)
+        || ref.matches(".+@\\d+")) {
+      return ref;
+    }
+    String first = ref + "@1";
+    return first.length() > RunFieldLimits.MAX_NAME_LENGTH ? id : first;
   }
 
   /** The defaults with an encoder are not those of an MLP, which the settings leave out. */
