@@ -8,11 +8,14 @@ from trainyard import Cluster, RunFailedError
 class Master:
     """Its first run fails without weights, and its next choice has the given reason."""
 
-    def __init__(self, next_reason):
+    def __init__(self, next_reason, newest="v1"):
         self.next_reason = next_reason
+        self.newest = newest
+        self.dataset = None
         self.runs = 0
 
-    def create(self, _route, _body):
+    def create(self, _route, body):
+        self.dataset = body["dataset"]
         self.runs += 1
         return {"runId": f"run-{self.runs}"}
 
@@ -22,17 +25,22 @@ class Master:
         yield {"runId": f"run-{self.runs}", "state": state, "reason": "", "error": error}
 
     def get(self, route):
-        assert route == "/api/v1/datasets/photos/defaults"
-        return {"recommended": {"choice": {"codedReasons": [{"code": self.next_reason}]}}}
+        choice = {"codedReasons": [{"code": self.next_reason}]}
+        return {
+            "/api/v1/datasets/photos/defaults": {"recommended": {"choice": choice}},
+            "/api/v1/datasets/photos": {"id": self.newest},
+            "/api/v1/runs/run-1": {"datasetId": "v1"},
+        }[route]
 
 
-def test_without_a_way_to_the_hub_a_weaker_model_follows_with_a_warning():
-    master = Master("CHOSE_WITHOUT_WEIGHTS")
+@pytest.mark.parametrize(("newest", "dataset"), [("v1", "photos"), ("v2", "v1")])
+def test_without_a_way_to_the_hub_a_weaker_model_of_the_same_version_follows(newest, dataset):
+    master = Master("CHOSE_WITHOUT_WEIGHTS", newest)
 
     with pytest.warns(UserWarning, match="No way. A run with a weaker model follows"):
         Cluster(master).train(dataset="photos", progress=False)
 
-    assert master.runs == 2
+    assert (master.runs, master.dataset) == (2, dataset)
 
 
 @pytest.mark.parametrize(

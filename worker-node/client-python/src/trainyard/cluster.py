@@ -70,13 +70,18 @@ class Cluster:
         cluster chooses.
         """
         model, request = self._request(data, settings)
+        first = self._submit(model, request)
         try:
-            return self._submit(model, request).wait(progress=progress)
+            return first.wait(progress=progress)
         except RunFailedError as failure:
             chosen = model == "auto" and "encoder" not in request
             if not (failure.code == "WEIGHTS_UNAVAILABLE" and chosen and self._falls_back(request)):
                 raise
             warnings.warn(f"{failure.detail} A run with a weaker model follows.", stacklevel=2)
+        # While the first run waited for its download, the name may have got a later version.
+        used = first.details()["datasetId"]
+        if self._rest.get(path("datasets", request["dataset"]))["id"] != used:
+            request["dataset"] = used
         return self._submit(model, request).wait(progress=progress)
 
     def submit(self, data: uploads.Given | None = None, **settings: Any) -> Run:

@@ -29,6 +29,8 @@ public final class TrainCommand implements Callable<Integer> {
   /** Set once it is stored; a second run follows if the download of weights fails. */
   private @Nullable String dataset;
 
+  private @Nullable String firstRunId;
+
   private TrainCommand(CommandContext context) {
     this.context = context;
   }
@@ -53,13 +55,21 @@ public final class TrainCommand implements Callable<Integer> {
       throws InterruptedException {
     if (dataset == null) {
       dataset = prepare(client, view, wanted);
+    } else if (firstRunId != null) {
+      dataset = sameVersion(client, dataset, client.runs().find(firstRunId).datasetId());
     }
     TaskRequest request = options.request(dataset);
     OneWorkerNotice.of(request.workers(), context.cluster()).ifPresent(context.terminal()::notice);
     ModelType model = wanted.model();
     SubmitAnswer accepted =
         model == null ? client.runs().submit(request) : client.runs().submit(model, request);
+    firstRunId = accepted.runId();
     return client.runs().find(accepted.runId());
+  }
+
+  /** While the first run waited for its download, the name may have got a later version. */
+  private static String sameVersion(TrainyardClient client, String name, @Nullable String id) {
+    return id == null || client.datasets().find(name).id().equals(id) ? name : id;
   }
 
   private String prepare(TrainyardClient client, PreparationView view, TrainOptions.Wanted wanted)

@@ -22,11 +22,13 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,22 +44,20 @@ class TrainWithEncoderTest {
 
   private final CommandTestCluster cluster = new CommandTestCluster();
   private final AtomicInteger submissions = new AtomicInteger();
+  private final AtomicReference<String> lastRequest = new AtomicReference<>("");
 
   @BeforeEach
   void answer() throws IOException {
     cluster.on("/api/v1/datasets/d1", Json.tree(Golden.answer(Route.DATASET).orElseThrow()));
     cluster.on(
         "/send_task/auto",
-        exchange ->
-            CommandTestCluster.json(
-                exchange,
-                202,
-                new SubmitAnswer(
-                    "r-" + submissions.incrementAndGet(),
-                    "accepted",
-                    RunState.QUEUED,
-                    "/r",
-                    "/s")));
+        exchange -> {
+          lastRequest.set(
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          String id = "r-" + submissions.incrementAndGet();
+          CommandTestCluster.json(
+              exchange, 202, new SubmitAnswer(id, "accepted", RunState.QUEUED, "/r", "/s"));
+        });
   }
 
   @AfterEach
@@ -181,8 +181,30 @@ class TrainWithEncoderTest {
   @CsvSource({"false, 2, 0", "true, 1, 1"})
   void aFailedDownloadLeadsToAnotherRunUnlessThatWouldDownloadAgain(
       boolean sameChoice, int runs, int exit) throws IOException {
+    downloadFails(sameChoice, "d1");
+
+    assertThat(cluster.run("train", "--dataset", "photos")).as(cluster.err()).isEqualTo(exit);
+
+    assertThat(submissions).hasValue(runs);
+    assertThat(lastRequest).hasValue("{\"dataset\":\"photos\"}");
+    assertThat(cluster.out()).contains(sameChoice ? "It broke off." : "Another run follows.");
+  }
+
+  @Test
+  void theSecondRunKeepsTheVersionOfTheFirst() throws IOException {
+    downloadFails(/* sameChoice= */ false, "d2");
+
+    assertThat(cluster.run("train", "--dataset", "photos")).as(cluster.err()).isZero();
+
+    assertThat(lastRequest).hasValue("{\"dataset\":\"d1\"}");
+  }
+
+  private void downloadFails(boolean sameChoice, String newestVersion) throws IOException {
+    ObjectNode photos = (ObjectNode) Json.tree(Golden.answer(Route.DATASET).orElseThrow());
+    cluster.on("/api/v1/datasets/photos", photos.put("name", "photos").put("id", newestVersion));
     ObjectNode failed =
         chosen(ExampleRuns.failed("r-1"))
+            .put("datasetId", "d1")
             .putPOJO("error", new RunError("WEIGHTS_UNAVAILABLE", "It broke off."));
     runGoes(failed, failed);
     Hyperparameters next = sameChoice ? HEAD : Hyperparameters.defaultsOf(ModelType.MLP);
@@ -190,10 +212,5 @@ class TrainWithEncoderTest {
         "/api/v1/datasets/mnist/defaults",
         new DatasetDefaultsView("d1", List.of(), new Recommendation(ModelType.MLP, next, CHOICE)));
     cluster.on("/api/v1/runs/r-2", ExampleRuns.succeeded("r-2"));
-
-    assertThat(cluster.run("train", "--dataset", "d1")).as(cluster.err()).isEqualTo(exit);
-
-    assertThat(submissions).hasValue(runs);
-    assertThat(cluster.out()).contains(sameChoice ? "It broke off." : "Another run follows.");
   }
 }
