@@ -142,7 +142,7 @@ final class VersionSaver {
         known.run(runId).map(run -> RunNames.ofClone(RunTexts.name(run), taken)).orElse(null);
     CloneRequest request =
         new CloneRequest(
-            null, version.versionName(), null, null, null, null, null, name, null, null);
+            null, version.pinnedName(), null, null, null, null, null, name, null, null);
     busyDuring(
         context.run(
             texts.get("change.trainAgain"),

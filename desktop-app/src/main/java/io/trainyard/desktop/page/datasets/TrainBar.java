@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -61,7 +63,8 @@ final class TrainBar extends VBox {
     train.setId("train");
     Button other =
         Buttons.of(
-            texts.get("datasets.otherModel"), () -> whenSaved(context.navigation()::trainOn));
+            texts.get("datasets.otherModel"),
+            () -> whenSaved(TrainBar::nameInForm, context.navigation()::trainOn));
     other.setId("other-model");
     Stream.of(train, other)
         .forEach(one -> one.disableProperty().bind(preview.saving().or(submitting)));
@@ -191,10 +194,15 @@ final class TrainBar extends VBox {
             .toList());
   }
 
-  /** Saves an upload first, and passes on the name of the dataset. */
-  private void whenSaved(Consumer<String> next) {
+  /** Of the listed datasets, only one with further names can have a later version. */
+  private static String nameInForm(DatasetView listed) {
+    return listed.otherNames().isEmpty() ? listed.name() : listed.pinnedName();
+  }
+
+  /** Passes on what to call the dataset. Saves an upload first. */
+  private void whenSaved(Function<DatasetView, String> reference, Consumer<String> next) {
     if (entry instanceof DatasetEntry.Stored stored) {
-      next.accept(stored.view().name());
+      next.accept(reference.apply(stored.view()));
     } else {
       preview.save(next);
     }
@@ -203,7 +211,7 @@ final class TrainBar extends VBox {
   /** The model keeps the name that was shown, also if the dataset is saved under another one. */
   private void train() {
     String name = name();
-    whenSaved(dataset -> submit(dataset, name));
+    whenSaved(DatasetView::id, dataset -> submit(dataset, name));
   }
 
   private void submit(String dataset, String name) {

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.client.DatasetsClient;
+import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -95,7 +97,9 @@ final class DatasetChoice {
   /** The chosen dataset; empty if it is not stored yet or not loaded. */
   Optional<DatasetView> chosen() {
     String name = form.dataset().get();
-    return stored.stream().filter(dataset -> dataset.hasName(name)).findFirst();
+    return stored.stream()
+        .filter(dataset -> dataset.hasName(name) || dataset.pinnedName().equals(name))
+        .findFirst();
   }
 
   void select(String name) {
@@ -114,12 +118,20 @@ final class DatasetChoice {
   /** Loads the datasets, and then the defaults for the chosen one. */
   void load() {
     if (isConnected()) {
+      String wanted = form.dataset().get();
       context.start(
-          BackgroundTask.unlisted(
-                  texts.get("training.dataset"), progress -> client().list().datasets())
+          BackgroundTask.unlisted(texts.get("training.dataset"), progress -> listWith(wanted))
               .onSuccess(this::show)
               .onFailure(failure -> facts.setText(texts.get("training.datasetsUnknown"))));
     }
+  }
+
+  /** The master does not list earlier versions, but one of them may be chosen. */
+  private List<DatasetView> listWith(String wanted) {
+    DatasetList list = client().list();
+    return list.earlierVersions().containsValue(wanted)
+        ? Stream.concat(list.datasets().stream(), Stream.of(client().find(wanted))).toList()
+        : list.datasets();
   }
 
   private boolean isConnected() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.Storing;
@@ -31,6 +32,7 @@ import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -39,6 +41,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +144,37 @@ class DatasetsPageTest {
     inPage(Language.ENGLISH, () -> fire("#other-model"));
 
     assertThat(window.opened()).containsExactly("train on titanic");
+  }
+
+  @Test
+  void bothButtonsTrainOnTheVersionThatIsShown() throws Exception {
+    DatasetView listed = Objects.requireNonNull(SampleOptions.table().dataset()).withName("copy");
+    api.stored = List.of(listed);
+    master.on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+
+    inPage(
+        Language.ENGLISH,
+        () -> {
+          root.lookupAll(".dataset-line").stream()
+              .filter(line -> line.getId().equals(new DatasetEntry.Stored(listed).key()))
+              .forEach(
+                  line ->
+                      line.fireEvent(
+                          new KeyEvent(
+                              KeyEvent.KEY_PRESSED,
+                              "",
+                              "",
+                              KeyCode.ENTER,
+                              false,
+                              false,
+                              false,
+                              false)));
+          layOut();
+          return fire("#other-model") && fire("#train");
+        });
+
+    assertThat(window.opened()).containsExactly("train on own@1", "c");
+    assertThat(master.body("/send_task/")).contains("\"dataset\":\"id\"");
   }
 
   @Test

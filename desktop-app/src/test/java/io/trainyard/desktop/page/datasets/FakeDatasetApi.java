@@ -32,6 +32,7 @@ final class FakeDatasetApi implements DatasetApi {
   final List<String> requests = new ArrayList<>();
   @Nullable TrainyardException refusal;
   String takenName = "";
+  List<DatasetView> stored = List.of();
   List<Storing> storing = List.of();
   StagedUpload staged = upload("titanic", UploadOptions.NONE);
 
@@ -106,7 +107,7 @@ final class FakeDatasetApi implements DatasetApi {
 
   @Override
   public DatasetList list() {
-    return new DatasetList(List.of(), storing);
+    return new DatasetList(stored, storing);
   }
 
   @Override
