@@ -3,7 +3,11 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
@@ -212,9 +216,17 @@ public final class DatasetChanges implements AutoCloseable {
     actions.forEach(Runnable::run);
   }
 
-  /** A master that does not say it refuses only on saving. */
+  /** Masters up to 0.3.0 do not say it. They refuse at least these, and others only on saving. */
   private static AllowedChanges allowed(DatasetView dataset) {
-    return Objects.requireNonNullElse(dataset.allowedChanges(), AllowedChanges.ALL);
+    if (dataset.allowedChanges() != null) {
+      return dataset.allowedChanges();
+    }
+    if (dataset.synthetic() || dataset.name().equals(TaskRequest.DEFAULT_DATASET)) {
+      return AllowedChanges.none(CodedReason.of(ReasonCode.CHANGE_BUILT_IN));
+    }
+    return KindViews.of(dataset.kind()).forecasts()
+        ? AllowedChanges.none(CodedReason.of(ReasonCode.CHANGE_FORECAST))
+        : AllowedChanges.ALL;
   }
 
   /** A removed dataset, or a master without versions, leaves the page as it is without them. */

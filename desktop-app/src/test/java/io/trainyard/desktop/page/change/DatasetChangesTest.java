@@ -2,7 +2,10 @@ package io.trainyard.desktop.page.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.AllowedChanges;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatasetChangesTest {
   @TempDir Path folder;
@@ -177,6 +182,19 @@ class DatasetChangesTest {
     assertThat(own.versions.get(0).allowedChanges()).isNull();
     assertThat(own.changes.takesItems()).isTrue();
     assertThat(own.changes.limit().get()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"name, mnist, MNIST and", "kind, time-series-forecast, The data of a forecast"})
+  void whatEveryMasterRefusesIsNotOfferedToOneThatDoesNotSayIt(
+      String field, String value, String reason) throws Exception {
+    ObjectNode view = (ObjectNode) Json.tree(Json.bytes(own.versions.get(0)));
+    own.versions.set(0, Json.read(Json.bytes(view.put(field, value)), DatasetView.class));
+
+    own.act(() -> own.changes.open("id", Optional.of("b")));
+
+    assertThat(own.changes.refusesAll()).isTrue();
+    assertThat(own.changes.limit().get().orElseThrow()).startsWith(reason);
   }
 
   @Test
