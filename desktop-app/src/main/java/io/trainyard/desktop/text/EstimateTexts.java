@@ -92,12 +92,17 @@ public record EstimateTexts(Translations texts) {
     boolean advised = end.useRunId().equals(end.winner().runId());
     Estimate winner = end.winner().estimate();
     String usual = words("verdict.bar.", end.defaultRun().estimate());
+    String caveat =
+        Boolean.TRUE.equals(end.changedData())
+            ? " " + texts.sentences().get("conclusion.changedData")
+            : "";
     return texts
         .sentences()
         .find("conclusion." + end.outcome(), winner.items(), words("verdict.bar.", winner), usual)
         .map(
             text ->
                 text
+                    + caveat
                     + " "
                     + texts
                         .sentences()

@@ -1,9 +1,11 @@
 package io.trainyard.contract.search;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.RoundedEstimate;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a search has beaten the default run.
@@ -12,13 +14,25 @@ import java.util.Locale;
  * @param winner with its estimate on the items that both runs share
  * @param useRunId the run whose model is advised
  * @param sentence all of this in English
+ * @param changedData true if the figures are on changed data, and better than the runs' verdicts
  */
 public record SearchConclusion(
     String outcome,
     Ranking.Place winner,
     Ranking.Place defaultRun,
     String useRunId,
-    String sentence) {
+    String sentence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean changedData) {
+
+  /** A conclusion whose figures no change of the data has flattered. */
+  public SearchConclusion(
+      String outcome,
+      Ranking.Place winner,
+      Ranking.Place defaultRun,
+      String useRunId,
+      String sentence) {
+    this(outcome, winner, defaultRun, useRunId, sentence, null);
+  }
 
   /**
    * From a ranking of just these two runs. Its choice among many flatters the winner, so a lead
@@ -26,6 +40,16 @@ public record SearchConclusion(
    */
   public static SearchConclusion of(
       Ranking ranking, String winnerId, String defaultId, boolean aheadOnTest) {
+    return of(ranking, winnerId, defaultId, aheadOnTest, /* changedData= */ false);
+  }
+
+  /** The same for runs that may score better on their changed data than can be promised. */
+  public static SearchConclusion of(
+      Ranking ranking,
+      String winnerId,
+      String defaultId,
+      boolean aheadOnTest,
+      boolean changedData) {
     Ranking.Place winner = ranking.find(winnerId).orElseThrow();
     Ranking.Place usual = ranking.find(defaultId).orElseThrow();
     boolean clear = ranking.withinNoise().isEmpty();
@@ -36,9 +60,10 @@ public record SearchConclusion(
     String sentence =
         Sentences.PLAIN.get(
                 "conclusion." + outcome, winner.estimate().items(), figure(winner), figure(usual))
+            + (changedData ? " " + Sentences.PLAIN.get("conclusion.changedData") : "")
             + " "
             + Sentences.PLAIN.get(advised ? "conclusion.useWinner" : "conclusion.useDefault", use);
-    return new SearchConclusion(outcome, winner, usual, use, sentence);
+    return new SearchConclusion(outcome, winner, usual, use, sentence, changedData ? true : null);
   }
 
   private static String figure(Ranking.Place run) {

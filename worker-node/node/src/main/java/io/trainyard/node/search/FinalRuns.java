@@ -5,6 +5,7 @@ import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchFinal;
@@ -70,7 +71,13 @@ record FinalRuns(RunRegistry registry, Search search) {
                                 usual.id(),
                                 tested(winner).isBetterThan(tested(usual))
                                     && !ranking.restsOnTest(
-                                        Objects.requireNonNull(winner.result())))));
+                                        Objects.requireNonNull(winner.result())),
+                                isFlattered(winner) || isFlattered(usual))));
+  }
+
+  private static boolean isFlattered(Run run) {
+    Estimate estimate = Objects.requireNonNull(run.result()).estimate();
+    return estimate != null && estimate.changed() != null;
   }
 
   private static Score tested(Run run) {

@@ -57,6 +57,7 @@ class SearchFinalTest {
 
   private String model = "auto";
   private @Nullable Integer minutes;
+  private double promised = 1;
   private Instant now = Instant.EPOCH;
 
   SearchFinalTest() {
@@ -85,11 +86,23 @@ class SearchFinalTest {
     assertThat(conclusion().outcome()).isEqualTo(outcome);
     assertThat(conclusion().useRunId()).isEqualTo(runs.get(advised));
     assertThat(conclusion().sentence())
-        .contains("% right against 80 % right on the same 1,300 items.")
+        .contains("% right against 80 % right on the same 1,300 items. Use")
         .endsWith(runs.get(advised) + ".");
     assertThat(ended.submittedTrials()).isEqualTo(2);
     assertThat(ended.bestRunId()).isEqualTo(ended.trials().get(1).runId());
     assertThat(journal.registry().labels()).containsEntry("best-cars", ended.bestRunId());
+  }
+
+  @Test
+  void figuresOnChangedDataSaySo() {
+    promised = 0.62;
+    afterTrials(Map.of()).finalRunIds().forEach(run -> succeed(run, 0.8, 1300));
+
+    step();
+
+    assertThat(conclusion().changedData()).isTrue();
+    assertThat(conclusion().sentence())
+        .contains("80 % right on the same 1,300 items. These figures are on the changed data");
   }
 
   @Test
@@ -248,7 +261,8 @@ class SearchFinalTest {
             null,
             null,
             null,
-            Estimate.ofAccuracy(accuracy, 0.5, items, items),
+            Estimate.ofAccuracy(accuracy, 0.5, items, items)
+                .limitedTo(Estimate.ofAccuracy(promised, 0.5, items, items)),
             List.of());
     journal
         .scenario
