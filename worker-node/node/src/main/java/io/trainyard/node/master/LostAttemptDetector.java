@@ -75,7 +75,9 @@ final class LostAttemptDetector {
           isClusterRestart(owned) ? EndReasons.CLUSTER_RESTARTED : EndReasons.WORKER_RESTARTED);
     }
     if (heartbeats.isSilent(owner, owned.claimedOffset())) {
-      return Optional.of(EndReasons.NO_HEARTBEATS);
+      // After a restart of everything, the workers may take longer to start than silence lasts.
+      boolean restarted = isClusterRestart(owned) && workers.countUp() == 0;
+      return Optional.of(restarted ? EndReasons.CLUSTER_RESTARTED : EndReasons.NO_HEARTBEATS);
     }
     return stopTimeouts.findExpired(runId, owned);
   }

@@ -223,6 +223,18 @@ class MasterCoreTest {
   }
 
   @Test
+  void restartOfTheWholeClusterDoesNotCountIfNoWorkerIsBackYet() {
+    scenario.running("a", one);
+    core = master("second");
+
+    advanceSilently(20);
+
+    assertThat(journal.appended)
+        .containsExactly(new AttemptLost("a", 1, one, EndReasons.CLUSTER_RESTARTED));
+    assertThat(scenario.run("a").failedAttempts()).isZero();
+  }
+
+  @Test
   void workerRestartAfterTheMastersStartCountsTowardsTheRetryLimit() {
     scenario.running("a", one);
     core = master("second");
