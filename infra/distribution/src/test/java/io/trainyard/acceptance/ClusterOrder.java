@@ -5,12 +5,19 @@ import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 
-/** Runs test classes that share a cluster one after the other, so that fewer clusters start. */
+/**
+ * Runs the test classes without a cluster first, and those that share one after each other, so that
+ * each cluster starts once.
+ */
 public final class ClusterOrder implements ClassOrderer {
   private static final Comparator<ClassDescriptor> BY_CLUSTER =
       Comparator.comparing(
           test ->
-              test.findAnnotation(OwnCluster.class).map(own -> "own " + own.value()).orElse(""));
+              test.findAnnotation(OwnCluster.class)
+                  .map(OwnCluster::value)
+                  .filter(name -> !name.equals(OwnCluster.NONE))
+                  .map(name -> "own " + name)
+                  .orElse(""));
 
   @Override
   public void orderClasses(ClassOrdererContext context) {

@@ -81,6 +81,10 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
     String create(TestCluster cluster, String dataset);
   }
 
+  static KindOfRun named(String name) {
+    return ALL.stream().filter(kind -> kind.name.equals(name)).findFirst().orElseThrow();
+  }
+
   @Override
   public String toString() {
     return name;

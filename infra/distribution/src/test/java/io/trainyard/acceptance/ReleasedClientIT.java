@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** A program with the client of a released version reads and uses the current cluster. */
+/** A program with the client of a released version reads and uses the current version. */
 @Tag("long")
 @ParameterizedClass
 @EnumSource(Release.class)
@@ -34,11 +35,14 @@ import org.junit.jupiter.params.provider.FieldSource;
 @OwnCluster(OwnCluster.SHARED)
 class ReleasedClientIT {
   private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
+  private static final String PICTURE_RUN = "CNN on pictures";
   private static final Map<String, String> RUN_IDS = new LinkedHashMap<>();
   private static final Map<Release, ReleasedClient> CLIENTS = new EnumMap<>(Release.class);
 
   @TempDir static Path folder;
   private static TestCluster cluster;
+  private static TestCluster embedded;
+  private static String embeddedRun;
   private static ReleasedClient client;
   private static JsonNode seen;
 
@@ -58,6 +62,22 @@ class ReleasedClientIT {
       }
       String dataset = kind.dataset().storeIn(cluster, folder);
       RUN_IDS.put(kind.name(), kind.creation().create(cluster, dataset));
+    }
+  }
+
+  /** A home of its own, because the clients read every run. */
+  @BeforeAll
+  static void createEmbeddedRun(@TempDir Path data) throws IOException {
+    embedded = TestCluster.embedded(Map.of());
+    KindOfRun kind = KindOfRun.named(PICTURE_RUN);
+    TinyDataset.TABLE.storeIn(embedded, data);
+    embeddedRun = kind.creation().create(embedded, kind.dataset().storeIn(embedded, data));
+  }
+
+  @AfterAll
+  static void stopEmbeddedMode() {
+    if (embedded != null) {
+      embedded.close();
     }
   }
 
@@ -91,7 +111,7 @@ class ReleasedClientIT {
 
   @Test
   void readsTheScoresAndTheModelOfARun() {
-    JsonNode run = seenRun("CNN on pictures");
+    JsonNode run = seenRun(PICTURE_RUN);
     JsonNode result = run.at("/view/result");
     JsonNode model = seen.path("models").path(result.path("modelId").asText());
 
@@ -156,12 +176,25 @@ class ReleasedClientIT {
 
   @Test
   void submitsAndFollowsARunAndPredicts() throws IOException {
-    String pictureRun = seenRun("CNN on pictures").at("/view/runId").asText();
+    assertTrainsAndPredicts(cluster, seenRun(PICTURE_RUN).at("/view/runId").asText());
+  }
+
+  @Test
+  void readsTrainsAndPredictsInTheEmbeddedMode() throws IOException {
+    JsonNode run = client.run(embedded, "ReadCluster").path("runs").required(embeddedRun);
+
+    assertThat(run.path("epochs")).hasSize(8);
+    assertStreamedToTheEnd(run);
+    assertTrainsAndPredicts(embedded, embeddedRun);
+  }
+
+  private static void assertTrainsAndPredicts(TestCluster where, String pictureRun)
+      throws IOException {
     Path picture = TinyDataset.writeBar(folder.resolve("upright.png"), 7, 2, 3, 12);
 
     JsonNode own =
         client.run(
-            cluster, "TrainAndPredict", TinyDataset.TABLE.name(), pictureRun, picture.toString());
+            where, "TrainAndPredict", TinyDataset.TABLE.name(), pictureRun, picture.toString());
 
     assertThat(own.at("/view/state").asText()).isEqualTo("SUCCEEDED");
     assertThat(own.path("epochs").findValuesAsText("epoch")).containsExactly("1", "2", "3");

@@ -306,7 +306,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Runs a command that must succeed. */
-  ShellCommand.Result succeed(String... arguments) {
+  public ShellCommand.Result succeed(String... arguments) {
     ShellCommand.Result result = trainyard(arguments);
     assertThat(result.exitCode())
         .as("%s: %s%s", List.of(arguments), result.out(), result.err())

@@ -67,7 +67,7 @@ final class ClusterInvariants {
     }
   }
 
-  /** I4: the model or checkpoint is in Cassandra, and its hash is right. */
+  /** I4: the model or checkpoint is stored, and its hash is right. */
   private void verifyBlob(Run run) {
     if (run.phase() instanceof RunPhase.Succeeded succeeded) {
       cluster.blobs().verify(succeeded.result().modelId());

@@ -121,6 +121,13 @@ final class ClusterProcesses {
         .until(() -> status().services().stream().allMatch(ServiceStatus::isUp));
   }
 
+  /** Kills all processes at once, and returns when they have exited. */
+  void killAll() {
+    List<ProcessHandle> all = all();
+    all.forEach(ProcessHandle::destroyForcibly);
+    all.forEach(process -> process.onExit().join());
+  }
+
   /** All processes of the local cluster, the supervisor first. */
   List<ProcessHandle> all() {
     try {

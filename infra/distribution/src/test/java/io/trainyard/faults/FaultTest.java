@@ -3,6 +3,7 @@ package io.trainyard.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.acceptance.Mode;
 import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.TrainyardException;
@@ -25,7 +26,11 @@ abstract class FaultTest {
   private final List<String> accepted = new CopyOnWriteArrayList<>();
 
   FaultTest() {
-    this(FaultTestCluster.shared());
+    this(Mode.CLUSTER);
+  }
+
+  FaultTest(Mode mode) {
+    this(FaultTestCluster.shared(mode));
   }
 
   FaultTest(FaultTestCluster cluster) {
@@ -34,6 +39,7 @@ abstract class FaultTest {
 
   @BeforeEach
   void awaitIdleCluster() {
+    cluster.forgetEarlierExits();
     cluster.awaitIdle();
   }
 

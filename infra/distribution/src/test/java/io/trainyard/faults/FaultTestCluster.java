@@ -2,7 +2,7 @@ package io.trainyard.faults;
 
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.acceptance.TestCluster;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.RunsClient;
@@ -18,58 +18,49 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraBlobs;
-import io.trainyard.store.cassandra.CassandraEmbeddings;
-import io.trainyard.store.cassandra.CassandraLogin;
-import io.trainyard.store.cassandra.CassandraSession;
-import io.trainyard.store.cassandra.CassandraSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A local cluster that fault tests break, with clients that observe it. */
+/** A local cluster or an embedded mode that fault tests break, with clients that observe it. */
 final class FaultTestCluster implements ObservedCluster {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private static final String FEW_DIGITS = "few-digits";
 
-  private static @Nullable FaultTestCluster shared;
-  private static boolean failed;
+  private static final Map<Mode, FaultTestCluster> SHARED = new EnumMap<>(Mode.class);
+  private static final Set<Mode> FAILED = EnumSet.noneOf(Mode.class);
 
   private final TestCluster cluster;
+  private final Mode mode;
   private final ClusterProcesses clusterProcesses;
   private final Map<TaskRequest, String> undisturbedModels = new HashMap<>();
   private final ResourceUsage baseLine;
-  private Observers observers;
 
-  /** The clients, which are replaced when the cluster is restarted. */
-  private record Observers(
-      TrainyardClient client, JournalObserver journal, CassandraSession cassandra)
-      implements AutoCloseable {
-    @Override
-    public void close() {
-      journal.close();
-      cassandra.close();
-    }
-  }
+  // Replaced at a restart.
+  private TrainyardClient client;
+  private @Nullable StoreObserver stores;
 
   FaultTestCluster(TestCluster cluster) {
     this.cluster = cluster;
     this.clusterProcesses = new ClusterProcesses(cluster.home());
-    this.observers = connect();
-    cluster.beforeClose(() -> observers.close());
+    this.mode = clusterProcesses.status().isEmbedded() ? Mode.EMBEDDED : Mode.CLUSTER;
+    connect();
+    cluster.beforeClose(this::disconnect);
     awaitIdle();
     client()
         .datasets()
@@ -81,45 +72,57 @@ final class FaultTestCluster implements ObservedCluster {
   /** Measured after each worker has trained once. */
   private ResourceUsage usageAfterOneRunPerWorker() {
     List<String> runs =
-        clusterProcesses.namesStartingWith("worker-").stream()
-            .map(worker -> submit(task(FEW_DIGITS, 5)))
+        Stream.generate(() -> submit(task(FEW_DIGITS, 5)))
+            .limit(Math.max(1, clusterProcesses.namesStartingWith("worker-").size()))
             .toList();
     runs.forEach(this::awaitEnd);
     awaitIdle();
     return ResourceUsage.of(this);
   }
 
-  /** The full cluster that most fault tests share; starts it if none is running. */
-  static synchronized FaultTestCluster shared() {
+  /** The full cluster or the embedded mode that most fault tests share; starts it if needed. */
+  static synchronized FaultTestCluster shared(Mode mode) {
+    FaultTestCluster shared = SHARED.get(mode);
     if (shared == null || !shared.cluster.isOpen()) {
-      if (failed) {
-        throw new IllegalStateException("The full local cluster did not start before.");
+      if (!FAILED.add(mode)) {
+        throw new IllegalStateException(mode + " did not start before.");
       }
-      failed = true;
-      shared = new FaultTestCluster(TestCluster.sharedFull());
-      failed = false;
+      // Without held data, the worker reads the files in every epoch.
+      shared =
+          new FaultTestCluster(
+              mode == Mode.CLUSTER
+                  ? TestCluster.sharedFull()
+                  : TestCluster.embedded(Map.of("TRAINYARD_WORKER_HELD_BYTES", "0")));
+      SHARED.put(mode, shared);
+      FAILED.remove(mode);
     }
     return shared;
   }
 
-  private Observers connect() {
+  private void connect() {
     List<URI> masters = cluster.services(ServiceKind.MASTER).stream().map(URI::create).toList();
-    TrainyardClient client = new TrainyardClient(ClientConfig.of(masters, token()));
-    ServiceLogin login = cluster.login();
-    JournalObserver journalObserver =
-        new JournalObserver(String.join(",", cluster.services(ServiceKind.KAFKA)), login);
-    List<InetSocketAddress> cassandra =
-        cluster.services(ServiceKind.CASSANDRA).stream()
-            .map(address -> URI.create("cql://" + address))
-            .map(uri -> new InetSocketAddress(uri.getHost(), uri.getPort()))
-            .toList();
-    CassandraSettings settings =
-        new CassandraSettings(
-            cassandra, "dc1", cassandra.size(), new CassandraLogin(login.user(), login.password()));
-    return new Observers(
-        client,
-        journalObserver,
-        CassandraSession.open(settings, TIMEOUT, new SimpleMeterRegistry()));
+    client = new TrainyardClient(ClientConfig.of(masters, token()));
+    stores =
+        isEmbedded() ? StoreObserver.OfFiles.open(cluster) : StoreObserver.OfServices.open(cluster);
+  }
+
+  private void disconnect() {
+    if (stores != null) {
+      stores.close();
+      stores = null;
+    }
+  }
+
+  private StoreObserver stores() {
+    return Objects.requireNonNull(stores, "not connected");
+  }
+
+  boolean isEmbedded() {
+    return mode == Mode.EMBEDDED;
+  }
+
+  FaultMeasurement measure(String fault) {
+    return new FaultMeasurement(isEmbedded() ? fault + " (embedded)" : fault);
   }
 
   @Override
@@ -131,14 +134,36 @@ final class FaultTestCluster implements ObservedCluster {
     }
   }
 
-  /** Starts a full cluster again after all its processes have ended. Addresses may change. */
-  void restart() {
-    observers.close();
-    var up = cluster.trainyard("up", "--full", "--detach");
-    if (up.exitCode() != 0) {
-      throw new AssertionError(up.out() + up.err());
+  /** Kills all processes at once, the supervisor first. */
+  void killAll() {
+    if (isEmbedded()) {
+      // As the last user of the database, this process would recover it in place of the nodes.
+      disconnect();
     }
-    observers = connect();
+    clusterProcesses.killAll();
+  }
+
+  /** Starts again after all processes have ended; a cluster as a full one. Addresses may change. */
+  void restart() {
+    disconnect();
+    if (isEmbedded()) {
+      cluster.succeed("start");
+    } else {
+      cluster.succeed("up", "--full", "--detach");
+    }
+    connect();
+  }
+
+  /**
+   * The supervisor waits longer after each exit of a process. In a cluster another worker takes
+   * over meanwhile; in the embedded mode, a test would measure the faults of the tests before it.
+   */
+  void forgetEarlierExits() {
+    if (isEmbedded()
+        && clusterProcesses.status().services().stream().anyMatch(one -> one.restarts() > 1)) {
+      cluster.succeed("down");
+      restart();
+    }
   }
 
   @Override
@@ -158,7 +183,7 @@ final class FaultTestCluster implements ObservedCluster {
 
   @Override
   public TrainyardClient client() {
-    return observers.client();
+    return client;
   }
 
   RunsClient runs() {
@@ -166,19 +191,15 @@ final class FaultTestCluster implements ObservedCluster {
   }
 
   JournalObserver journal() {
-    return observers.journal();
+    return stores().journal();
   }
 
   BlobStore blobs() {
-    return new BlobStore(
-        new CassandraBlobs(observers.cassandra(), Clock.systemUTC(), new SimpleMeterRegistry()),
-        new CassandraEmbeddings(observers.cassandra()),
-        Clock.systemUTC(),
-        new SimpleMeterRegistry());
+    return stores().blobs();
   }
 
   EmbeddingRows embeddings() {
-    return new EmbeddingRows(observers.cassandra().driver());
+    return new EmbeddingRows(((StoreObserver.OfServices) stores()).cassandra().driver());
   }
 
   /** A task of about one second per epoch. */

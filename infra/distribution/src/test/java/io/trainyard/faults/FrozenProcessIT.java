@@ -3,30 +3,59 @@ package io.trainyard.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TaskRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A worker or the master is frozen for a minute and then continues. */
+/**
+ * A worker or the master is frozen for a minute and then continues. In the embedded mode it could
+ * hold the lock of the database, so the supervisor replaces it before.
+ */
 @Tag("fault")
+@InBothModes
 class FrozenProcessIT extends FaultTest {
   private static final Duration MINUTE = Duration.ofSeconds(60);
 
+  FrozenProcessIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
-  void theRunOfAFrozenWorkerContinuesOnAnotherOneOnly() {
-    FaultMeasurement measurement = new FaultMeasurement("worker frozen");
-    TaskRequest task = FaultTestCluster.task(900);
-    String run = submit(task);
-    RunView before = cluster.awaitCheckpoint(run);
-    String worker = Objects.requireNonNull(before.worker());
+  void theRunOfAFrozenWorkerContinuesInAnotherProcessOnly() {
+    FaultMeasurement measurement = cluster.measure("worker frozen");
+    String run = submit(FaultTestCluster.task(900));
+    String worker = Objects.requireNonNull(cluster.awaitCheckpoint(run).worker());
+    if (cluster.isEmbedded()) {
+      assertReplaced(measurement, run, worker);
+    } else {
+      assertReassigned(measurement, run, worker);
+    }
+  }
+
+  private void assertReplaced(FaultMeasurement measurement, String run, String worker) {
+    long moment = FaultMeasurement.now();
+    try (ClusterProcesses.Frozen frozen = cluster.processes().freeze(worker)) {
+      RunView second =
+          cluster.awaitRun(
+              run, view -> view.attempt() > 1 && view.worker() != null, FaultTestCluster.TIMEOUT);
+      measurement.assertWithin("replaced after", FaultMeasurement.since(moment), MINUTE);
+      assertThat(frozen.process().isAlive()).isFalse();
+      assertThat(second.attempts().get(0).outcome()).isEqualTo("LOST");
+    }
+    assertThat(cluster.finishAfterEpoch(run).attempts()).as("attempts").hasSize(2);
+  }
+
+  private void assertReassigned(FaultMeasurement measurement, String run, String worker) {
 
     long moment = FaultMeasurement.now();
     Duration reassigned;
@@ -67,21 +96,25 @@ class FrozenProcessIT extends FaultTest {
 
   @Test
   void noWorkerLosesItsRunWhenTheMasterWasFrozen() {
-    FaultMeasurement measurement = new FaultMeasurement("master frozen");
-    String first = submit(FaultTestCluster.task(900));
-    String second = submit(FaultTestCluster.task(900));
-    RunView one = cluster.awaitCheckpoint(first);
-    RunView two = cluster.awaitCheckpoint(second);
+    FaultMeasurement measurement = cluster.measure("master frozen");
+    List<RunView> runs =
+        Stream.generate(() -> submit(FaultTestCluster.task(900)))
+            .limit(cluster.isEmbedded() ? 1 : 2)
+            .map(cluster::awaitCheckpoint)
+            .toList();
 
     long moment = FaultMeasurement.now();
     try (ClusterProcesses.Frozen frozen = cluster.processes().freeze("master-1")) {
-      FaultMeasurement.awaitElapsed(moment, MINUTE);
+      if (cluster.isEmbedded()) {
+        await("the master is killed").atMost(MINUTE).until(() -> !frozen.process().isAlive());
+      } else {
+        FaultMeasurement.awaitElapsed(moment, MINUTE);
+      }
     }
     long resumed = FaultMeasurement.now();
-    awaitNewCheckpoint(first, one);
-    awaitNewCheckpoint(second, two);
+    runs.forEach(before -> awaitNewCheckpoint(before.runId(), before));
     measurement.print(
-        "new checkpoints of both runs after, ms", FaultMeasurement.since(resumed).toMillis());
+        "new checkpoints of all runs after, ms", FaultMeasurement.since(resumed).toMillis());
   }
 
   /** Waits for a checkpoint that is newer than before, in the same attempt. */

@@ -2,6 +2,8 @@ package io.trainyard.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunView;
 import java.time.Duration;
@@ -11,13 +13,18 @@ import org.junit.jupiter.api.Test;
 
 /** The training thread hangs while its process still sends heartbeats. */
 @Tag("fault")
+@InBothModes
 class HungTrainingThreadIT extends FaultTest {
   /** The name of the training thread in the node. */
   private static final String TRAINING_THREAD = "run";
 
+  HungTrainingThreadIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
   void theRunIsHandedOverAndTheProcessRestarts() throws Exception {
-    FaultMeasurement measurement = new FaultMeasurement("training thread hangs");
+    FaultMeasurement measurement = cluster.measure("training thread hangs");
     String run = submit(FaultTestCluster.task(900));
     RunView before = cluster.awaitCheckpoint(run);
     String worker = Objects.requireNonNull(before.worker());

@@ -3,17 +3,13 @@ package io.trainyard.faults;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.store.kafka.KafkaClients;
-import io.trainyard.store.kafka.KafkaLog;
-import java.time.Duration;
+import io.trainyard.store.log.RecordLog;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +22,6 @@ import java.util.concurrent.TimeoutException;
 final class JournalObserver implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 60;
 
-  private final KafkaLog log;
   private final LogJournal journal;
   private final List<String> ended = new CopyOnWriteArrayList<>();
   private final List<Resumption> resumptions = new CopyOnWriteArrayList<>();
@@ -40,12 +35,7 @@ final class JournalObserver implements AutoCloseable {
    */
   record Resumption(String run, int attempt, long resumedFrom, long saved) {}
 
-  JournalObserver(String bootstrap, ServiceLogin login) {
-    this.log =
-        KafkaLog.open(
-            new KafkaClients(bootstrap, "journal-observer", login.kafkaClient()),
-            Optional.empty(),
-            Duration.ofMinutes(1));
+  JournalObserver(RecordLog log) {
     this.journal = new LogJournal(log);
     journal.listen(this::onApplied);
     // registry() waits until the events are applied.
@@ -107,6 +97,5 @@ final class JournalObserver implements AutoCloseable {
   @Override
   public void close() {
     journal.close();
-    log.close();
   }
 }

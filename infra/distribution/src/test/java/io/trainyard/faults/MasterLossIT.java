@@ -3,6 +3,8 @@ package io.trainyard.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
@@ -19,13 +21,18 @@ import org.junit.jupiter.api.Test;
 
 /** The master is killed while a run trains, and while it accepts and dispatches runs. */
 @Tag("long")
+@InBothModes
 class MasterLossIT extends FaultTest {
   private static final int SUBMISSIONS = 8;
   private static final TaskRequest SHORT_TASK = FaultTestCluster.shortTask();
 
+  MasterLossIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
   void aRunContinuesWithoutTheMaster() {
-    FaultMeasurement measurement = new FaultMeasurement("master killed during a run");
+    FaultMeasurement measurement = cluster.measure("master killed during a run");
     String run = submit(FaultTestCluster.task(40));
     RunView before = cluster.awaitCheckpoint(run);
 
@@ -48,7 +55,7 @@ class MasterLossIT extends FaultTest {
 
   @Test
   void noSubmissionIsLostOrDuplicated() throws InterruptedException {
-    FaultMeasurement measurement = new FaultMeasurement("master killed during submissions");
+    FaultMeasurement measurement = cluster.measure("master killed during submissions");
     String salt = "master-" + System.nanoTime() + "-";
     List<String> keys = IntStream.range(0, SUBMISSIONS).mapToObj(i -> salt + i).toList();
     Map<String, String> accepted = new ConcurrentHashMap<>();

@@ -2,6 +2,8 @@ package io.trainyard.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
@@ -18,13 +20,18 @@ import org.junit.jupiter.api.Test;
 
 /** Users pause, resume, cancel and steer runs at random, also while a worker is killed. */
 @Tag("long")
+@InBothModes
 class RandomRequestsIT extends FaultTest {
   private static final TaskRequest TASK = FaultTestCluster.task(8);
   private static final int REQUESTS = 25;
 
+  RandomRequestsIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
   void aRunThatIsPausedWhenItsWorkerIsKilledResultsInTheSameModel() {
-    FaultMeasurement measurement = new FaultMeasurement("pause and worker killed");
+    FaultMeasurement measurement = cluster.measure("pause and worker killed");
     String model = cluster.undisturbedModel(TASK);
     String run = submit(TASK);
     RunView before = cluster.awaitCheckpoint(run);
@@ -55,7 +62,7 @@ class RandomRequestsIT extends FaultTest {
 
   @Test
   void aRunIsCancelledAlthoughItsWorkerWasKilled() {
-    FaultMeasurement measurement = new FaultMeasurement("cancel after worker killed");
+    FaultMeasurement measurement = cluster.measure("cancel after worker killed");
     String run = submit(FaultTestCluster.task(500));
     RunView before = cluster.awaitCheckpoint(run);
 
@@ -72,7 +79,7 @@ class RandomRequestsIT extends FaultTest {
   void randomRequestsAreDoneOrRejectedBecauseOfTheState() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    FaultMeasurement measurement = new FaultMeasurement("random requests, seed " + seed);
+    FaultMeasurement measurement = cluster.measure("random requests, seed " + seed);
     List<String> runs =
         List.of(
             submit(FaultTestCluster.task(900)),

@@ -2,6 +2,8 @@ package io.trainyard.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A client of an event stream reconnects often, or with invalid event ids. */
 @Tag("fault")
+@InBothModes
 class StreamBreaksIT extends FaultTest {
   private static final int BREAKS = 100;
 
@@ -25,12 +28,16 @@ class StreamBreaksIT extends FaultTest {
   /** A received event. */
   private record Event(String id, String name, String data) {}
 
+  StreamBreaksIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
   void aReconnectingClientMissesAndRepeatsNothing() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     FaultMeasurement measurement =
-        new FaultMeasurement("event stream with 100 reconnections, seed " + seed);
+        cluster.measure("event stream with 100 reconnections, seed " + seed);
     String run = submit(FaultTestCluster.task(8));
     cluster.awaitEnd(run);
     List<Event> whole = read(run, "", Integer.MAX_VALUE);

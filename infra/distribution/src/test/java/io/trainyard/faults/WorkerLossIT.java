@@ -2,6 +2,8 @@ package io.trainyard.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.InBothModes;
+import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -14,12 +16,17 @@ import org.junit.jupiter.api.Test;
 
 /** A worker is killed or terminated while it trains. */
 @Tag("long")
+@InBothModes
 class WorkerLossIT extends FaultTest {
   private static final TaskRequest TASK = FaultTestCluster.task(8);
 
+  WorkerLossIT(Mode mode) {
+    super(mode);
+  }
+
   @Test
   void theRunOfAKilledWorkerContinuesAndResultsInTheSameModel() {
-    FaultMeasurement measurement = new FaultMeasurement("worker killed");
+    FaultMeasurement measurement = cluster.measure("worker killed");
     String model = cluster.undisturbedModel(TASK);
     String run = submit(TASK);
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
@@ -42,7 +49,7 @@ class WorkerLossIT extends FaultTest {
 
   @Test
   void aTerminatedWorkerSavesACheckpointAndHandsOverItsRun() {
-    FaultMeasurement measurement = new FaultMeasurement("worker terminated");
+    FaultMeasurement measurement = cluster.measure("worker terminated");
     String model = cluster.undisturbedModel(TASK);
     String run = submit(TASK);
     RunView before = cluster.awaitCheckpoint(run);

@@ -1,0 +1,77 @@
+package io.trainyard.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.acceptance.TestCluster;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The one disk of the embedded mode is full while a run trains. {@link DiskFullIT} has several. */
+@Tag("fault")
+class DiskFullEmbeddedIT {
+  private static final TaskRequest TASK = FaultTestCluster.task(20);
+
+  /** The master takes no upload that would leave less than 2,000 MB. */
+  private static final int MEGABYTES = 3_000;
+
+  @TempDir Path temp;
+
+  @Test
+  void writesAreRefusedAndTheRunEndsWithTheSameModelWhenThereIsSpace() {
+    try (LimitedDisk disk = LimitedDisk.mount(temp.resolve("disk"), MEGABYTES);
+        TestCluster home = TestCluster.embedded(disk.folder(), Map.of())) {
+      FaultTestCluster cluster = new FaultTestCluster(home);
+      String model = cluster.undisturbedModel(TASK);
+      String run = cluster.submit(TASK);
+      cluster.awaitCheckpoint(run);
+
+      disk.fill();
+      try {
+        assertRefusesWrites(cluster);
+      } finally {
+        disk.empty();
+      }
+
+      RunView end = cluster.awaitEnd(run);
+      assertThat(end.state()).as(end.reason()).isEqualTo(RunState.SUCCEEDED);
+      assertThat(FaultTestCluster.modelOf(end)).isEqualTo(model);
+      cluster.client().datasets().add(upload(), (sent, of) -> {});
+      assertThat(cluster.health("storage").status()).isEqualTo(Health.State.UP);
+      new ClusterInvariants(cluster).check(List.of(run));
+      home.succeed("audit");
+    }
+  }
+
+  private void assertRefusesWrites(FaultTestCluster cluster) {
+    FaultMeasurement measurement = cluster.measure("full disk");
+    long moment = FaultMeasurement.now();
+    assertThatThrownBy(() -> cluster.client().datasets().add(upload(), (sent, of) -> {}))
+        .isInstanceOf(TrainyardException.class)
+        .hasMessageContaining("has 0 MB free");
+    // The database can write for a while into the space that its log has already.
+    Health.Dependency storage =
+        await("/health reports the problem")
+            .atMost(FaultTestCluster.TIMEOUT)
+            .until(() -> cluster.health("storage"), now -> now.status() == Health.State.DOWN);
+    measurement.print("/health reports it after, ms", FaultMeasurement.since(moment).toMillis());
+    assertThat(storage.why()).contains("the disk is full");
+    assertThat(cluster.runs().list(RunQuery.all(10)).runs()).as("reading works").hasSize(3);
+  }
+
+  private NewDataset upload() {
+    return SmallDigitsDataset.in(temp.resolve("more"), "more-digits", 2_000, 23);
+  }
+}
