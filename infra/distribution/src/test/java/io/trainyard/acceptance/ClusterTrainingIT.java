@@ -25,7 +25,7 @@ class ClusterTrainingIT {
     JsonNode answer = TestCluster.json(cluster.post("/api/v1/models/" + run + "/predict", row));
 
     assertThat(trained.out().lines().map(ShellCommand::parseJson))
-        .filteredOn(line -> line.path("event").asText().equals("epoch"))
+        .filteredOn(line -> line.path("type").asText().equals("epoch"))
         .extracting(line -> line.path("epoch").asInt())
         .containsExactly(1, 2, 3);
     assertThat(cluster.get("/logs/stream?run=" + run).body())
