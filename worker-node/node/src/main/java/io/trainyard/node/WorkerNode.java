@@ -39,8 +39,10 @@ final class WorkerNode {
 
   /** Returns once the worker accepts runs. */
   static void start(NodeConfig config, String version, NodeResources nodeResources) {
+    NativeRuntime runtime = new NativeRuntime(System.getenv());
+    // A run waits for a worker that starts on demand, and needs only one type of network.
     CompletableFuture<NativeReport> warm =
-        CompletableFuture.supplyAsync(new NativeRuntime(System.getenv())::warmUp);
+        CompletableFuture.supplyAsync(config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
     shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =

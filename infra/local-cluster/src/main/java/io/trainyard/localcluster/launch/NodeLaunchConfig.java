@@ -106,7 +106,7 @@ final class NodeLaunchConfig {
     env.put("TRAINYARD_HTTP_HOST", node.host());
     env.put("TRAINYARD_HTTP_PORT", Integer.toString(endpoints.port(node)));
     env.put("TRAINYARD_KAFKA_CLUSTER_ID", config.folder().kafkaClusterId());
-    env.putAll(config.topology().isEmbedded() ? embeddedSettings(node) : serviceSettings());
+    env.putAll(config.topology().isEmbedded() ? embeddedSettings() : serviceSettings());
     env.put("TRAINYARD_MASTER_URLS", String.join(",", endpoints.addresses(ServiceKind.MASTER)));
     env.put("TRAINYARD_TOKEN_FILE", config.home().tokenFile().toString());
     env.put("TRAINYARD_HOME", config.home().folder().toString());
@@ -118,13 +118,8 @@ final class NodeLaunchConfig {
     return env;
   }
 
-  private Map<String, String> embeddedSettings(Service node) {
-    Map<String, String> env = new HashMap<>();
-    env.put(EMBEDDED_DIR, config.folder().embeddedStore().toString());
-    if (node.kind() == ServiceKind.MASTER) {
-      env.put("TRAINYARD_DEMAND_FILE", config.folder().demandFile().toString());
-    }
-    return env;
+  private Map<String, String> embeddedSettings() {
+    return Map.of(EMBEDDED_DIR, config.folder().embeddedStore().toString(), "TRAINYARD_DEMAND_FILE", config.folder().demandFile().toString());
   }
 
   private Map<String, String> serviceSettings() throws IOException {

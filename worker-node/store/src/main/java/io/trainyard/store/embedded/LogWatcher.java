@@ -1,5 +1,6 @@
 package io.trainyard.store.embedded;
 
+import java.util.HashMap;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.embedded.RecordTable.Range;
 import io.trainyard.store.log.LogException;
@@ -18,13 +19,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Knows the offsets of all partitions, and wakes the readers of this process when they change.
  * SQLite cannot report the writes of other processes, so one thread asks for its version number:
- * often just after a run has changed, when an answer is likely, and else ten times a second.
+ * often just after a run has changed, when an answer is likely, ten times a second while there is work, and else once.
  * Thread-safe.
  */
 final class LogWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogWatcher.class);
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** When nothing but heartbeats has come for so long, the worker of the embedded mode is gone. */
+  private static final long IDLE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(90);
+
+  private static final long IDLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A record is late by at most this share of the silence before it. */
   private static final int PAUSES_PER_SILENCE = 8;
@@ -36,6 +42,7 @@ final class LogWatcher implements AutoCloseable {
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private volatile Map<Partition, Range> ranges;
   private volatile long runsChangedAt = System.nanoTime();
+  private volatile long workedAt = System.nanoTime();
   private long version = -1;
 
   LogWatcher(RecordTable table) {
@@ -66,6 +73,9 @@ final class LogWatcher implements AutoCloseable {
       if (!Objects.equals(now.get(Partition.JOURNAL), ranges.get(Partition.JOURNAL))) {
         runsChangedAt = System.nanoTime();
       }
+      if (!withoutHeartbeats(now).equals(withoutHeartbeats(ranges))) {
+        workedAt = System.nanoTime();
+      }
       ranges = now;
       listeners.forEach(Runnable::run);
     }
@@ -82,12 +92,19 @@ final class LogWatcher implements AutoCloseable {
       // The health check reports it; a warning ten times a second would fill the disk.
       LOG.atDebug().setCause(e).log("The database cannot be read at the moment");
     }
-    long pause = (System.nanoTime() - runsChangedAt) / PAUSES_PER_SILENCE;
-    var unused =
-        thread.schedule(
-            this::watch,
-            Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, pause)),
-            TimeUnit.NANOSECONDS);
+    var unused = thread.schedule(this::watch, pauseNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private long pauseNanos() {
+    long now = System.nanoTime();
+    long pause = Math.max(SHORTEST_PAUSE_NANOS, (now - runsChangedAt) / PAUSES_PER_SILENCE);
+    return Math.min(pause, now - workedAt > IDLE_AFTER_NANOS ? IDLE_PAUSE_NANOS : LONGEST_PAUSE_NANOS);
+  }
+
+  private static Map<Partition, Range> withoutHeartbeats(Map<Partition, Range> all) {
+    Map<Partition, Range> others = new HashMap<>(all);
+    others.remove(Partition.HEARTBEATS);
+    return others;
   }
 
   @Override
