@@ -14,6 +14,7 @@ import io.trainyard.node.http.WebServer;
 import io.trainyard.node.master.AssessmentService;
 import io.trainyard.node.master.BackgroundDatasetLookup;
 import io.trainyard.node.master.CurrentMeans;
+import io.trainyard.node.master.DemandSignal;
 import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
 import io.trainyard.node.master.MasterMeters;
@@ -23,7 +24,6 @@ import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.master.WeightsReadiness;
-import io.trainyard.node.master.WorkerDemand;
 import io.trainyard.node.master.WorkerService;
 import io.trainyard.node.messaging.HeartbeatReader;
 import io.trainyard.node.messaging.RecordSender;
@@ -81,8 +81,8 @@ final class MasterNode {
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     stores.startMaintenance(datasets);
     WeightsService encoders = stores.encoders();
-    WorkerDemand demand =
-        new WorkerDemand(config.demandFile(), datasets.uploads()::countUses, timer);
+    DemandSignal demand =
+        new DemandSignal(config.demandFile(), datasets.uploads()::countUses, timer);
     MasterCore core = core(datasets, encoders.readiness(), demand);
     startCore(core, demand);
     ModelService models = stores.models();
@@ -139,7 +139,7 @@ final class MasterNode {
   }
 
   /** Call after the replay: attempts owned by then were claimed before this process started. */
-  private MasterCore core(Datasets datasets, WeightsReadiness weights, WorkerDemand demand) {
+  private MasterCore core(Datasets datasets, WeightsReadiness weights, DemandSignal demand) {
     RecordSender tasks = sender("tasks", TASK_DELIVERY_TIMEOUT);
     RecordSender probes = sender("probes", PROBE_DELIVERY_TIMEOUT);
     String masterId = config.nodeId() + "-" + UUID.randomUUID();
@@ -166,7 +166,7 @@ final class MasterNode {
   }
 
   /** Every call to the core runs on the master thread. */
-  private void startCore(MasterCore core, WorkerDemand demand) {
+  private void startCore(MasterCore core, DemandSignal demand) {
     CoalescingTask tickTask =
         new CoalescingTask(
             masterThread,

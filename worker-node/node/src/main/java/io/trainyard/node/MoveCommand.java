@@ -8,8 +8,8 @@ import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.store.Stores;
-import io.trainyard.store.move.DataMove;
 import io.trainyard.store.move.MoveListener;
+import io.trainyard.store.move.StoreCopy;
 import io.trainyard.store.table.DatasetTable.DatasetRow;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ record MoveCommand(NodeConfig config, PrintStream out) implements MoveListener {
   }
 
   private void move(Stores from, Stores to) {
-    new DataMove(from, to, this).run();
+    new StoreCopy(from, to, this).run();
     for (String id : referencedBlobs(to)) {
       if (to.blobs().find(id).isEmpty()
           && from.blobs().find(id).filter(b -> !b.isDamaged()).isPresent()) {

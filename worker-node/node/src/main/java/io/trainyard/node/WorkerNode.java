@@ -42,7 +42,8 @@ final class WorkerNode {
     NativeRuntime runtime = new NativeRuntime(System.getenv());
     // A run waits for a worker that starts on demand, and needs only one type of network.
     CompletableFuture<NativeReport> warm =
-        CompletableFuture.supplyAsync(config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
+        CompletableFuture.supplyAsync(
+            config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
     shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =

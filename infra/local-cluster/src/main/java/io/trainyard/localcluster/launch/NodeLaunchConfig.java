@@ -119,7 +119,11 @@ final class NodeLaunchConfig {
   }
 
   private Map<String, String> embeddedSettings() {
-    return Map.of(EMBEDDED_DIR, config.folder().embeddedStore().toString(), "TRAINYARD_DEMAND_FILE", config.folder().demandFile().toString());
+    return Map.of(
+        EMBEDDED_DIR,
+        config.folder().embeddedStore().toString(),
+        "TRAINYARD_DEMAND_FILE",
+        config.folder().demandFile().toString());
   }
 
   private Map<String, String> serviceSettings() throws IOException {

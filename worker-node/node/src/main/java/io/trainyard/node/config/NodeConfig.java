@@ -48,7 +48,10 @@ public interface NodeConfig {
   @WithConverter(Converters.FolderPath.class)
   Optional<Path> embeddedDir();
 
-  /** A file that a master keeps while it has work, for a supervisor that then starts a worker. Such a worker skips its warm-up. */
+  /**
+   * A file that a master keeps while it has work, for a supervisor that then starts a worker. Such
+   * a worker skips its warm-up.
+   */
   @WithConverter(Converters.FolderPath.class)
   Optional<Path> demandFile();
 

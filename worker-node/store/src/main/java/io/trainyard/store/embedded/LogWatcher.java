@@ -1,11 +1,11 @@
 package io.trainyard.store.embedded;
 
-import java.util.HashMap;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.embedded.RecordTable.Range;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.Partition;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Knows the offsets of all partitions, and wakes the readers of this process when they change.
  * SQLite cannot report the writes of other processes, so one thread asks for its version number:
- * often just after a run has changed, when an answer is likely, ten times a second while there is work, and else once.
- * Thread-safe.
+ * often just after a run has changed, when an answer is likely, ten times a second while there is
+ * work, and else once. Thread-safe.
  */
 final class LogWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogWatcher.class);
@@ -98,7 +98,8 @@ final class LogWatcher implements AutoCloseable {
   private long pauseNanos() {
     long now = System.nanoTime();
     long pause = Math.max(SHORTEST_PAUSE_NANOS, (now - runsChangedAt) / PAUSES_PER_SILENCE);
-    return Math.min(pause, now - workedAt > IDLE_AFTER_NANOS ? IDLE_PAUSE_NANOS : LONGEST_PAUSE_NANOS);
+    return Math.min(
+        pause, now - workedAt > IDLE_AFTER_NANOS ? IDLE_PAUSE_NANOS : LONGEST_PAUSE_NANOS);
   }
 
   private static Map<Partition, Range> withoutHeartbeats(Map<Partition, Range> all) {

@@ -1,6 +1,6 @@
 package io.trainyard.store.move;
 
-/** Follows a {@link DataMove}. */
+/** Follows a {@link StoreCopy}. */
 public interface MoveListener {
   /** The two passes over the data. */
   enum Stage {

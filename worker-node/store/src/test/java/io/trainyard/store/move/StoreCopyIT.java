@@ -46,7 +46,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Moves between SQLite and the real services. */
 @ExtendWith(RealServicesExtension.class)
-class DataMoveIT {
+class StoreCopyIT {
   private static final Partition METRICS = new Partition(Topics.METRICS, 3);
   private static final Partition EXPIRED = new Partition(Topics.LOGS, 1);
   private static final long FIRST = 60_000;
@@ -156,7 +156,7 @@ class DataMoveIT {
             notes.add(sentence);
           }
         };
-    new DataMove(from, to, listener).run();
+    new StoreCopy(from, to, listener).run();
   }
 
   private static String putDamaged(TestStores into, BlobKind kind, long seed) {

@@ -15,12 +15,12 @@ import java.util.function.Consumer;
  * Copies all data into empty stores, then reads both sides again and compares them. It deletes
  * nothing in the source. No node may use either side meanwhile.
  */
-public final class DataMove {
+public final class StoreCopy {
   private final Stores from;
   private final Stores to;
   private final MoveListener listener;
 
-  public DataMove(Stores from, Stores to, MoveListener listener) {
+  public StoreCopy(Stores from, Stores to, MoveListener listener) {
     this.from = from;
     this.to = to;
     this.listener = listener;

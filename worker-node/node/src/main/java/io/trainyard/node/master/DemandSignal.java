@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * costs an idle computer less than asking the master, and outlives a restart of either. One thread
  * calls {@link #update}.
  */
-public final class WorkerDemand {
-  private static final Logger LOG = LoggerFactory.getLogger(WorkerDemand.class);
+public final class DemandSignal {
+  private static final Logger LOG = LoggerFactory.getLogger(DemandSignal.class);
 
   /** A run usually follows an upload, and the worker can start while the user confirms. */
   static final Duration AFTER_UPLOAD = Duration.ofSeconds(30);
@@ -41,7 +41,7 @@ public final class WorkerDemand {
    * @param file empty if the workers always run
    * @param uploads grows whenever a user works on an upload
    */
-  public WorkerDemand(Optional<Path> file, LongSupplier uploads, MonotonicTimer timer) {
+  public DemandSignal(Optional<Path> file, LongSupplier uploads, MonotonicTimer timer) {
     this.file = file;
     this.uploads = uploads;
     this.timer = timer;

@@ -25,20 +25,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @SuppressWarnings("NullAway.Init")
-class WorkerDemandTest {
+class DemandSignalTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
 
   private final ManualTimer timer = new ManualTimer();
   private final AtomicLong uploads = new AtomicLong();
   private final RunScenario journal = new RunScenario();
   private Path file;
-  private WorkerDemand demand;
+  private DemandSignal demand;
 
   @BeforeEach
   void start(@TempDir Path folder) {
     file = folder.resolve("master/demand");
     assertThat(folder.resolve("master").toFile().mkdir()).isTrue();
-    demand = new WorkerDemand(Optional.of(file), uploads::get, timer);
+    demand = new DemandSignal(Optional.of(file), uploads::get, timer);
   }
 
   private boolean wantsWorkerAfter(Duration time, int workersUp) {
@@ -79,7 +79,7 @@ class WorkerDemandTest {
     uploads.incrementAndGet();
 
     assertThat(wantsWorker()).isTrue();
-    assertThat(wantsWorkerAfter(WorkerDemand.AFTER_UPLOAD.minus(MOMENT), 0)).isTrue();
+    assertThat(wantsWorkerAfter(DemandSignal.AFTER_UPLOAD.minus(MOMENT), 0)).isTrue();
     assertThat(wantsWorker()).isFalse();
   }
 
@@ -107,7 +107,7 @@ class WorkerDemandTest {
     wantsWorkerAfter(Duration.ofHours(1), 0);
     assertThat(healthWithoutWorkers(demand)).isEqualTo(Health.State.UP);
     journal.submitted("run");
-    wantsWorkerAfter(WorkerDemand.START_TIME, 0);
+    wantsWorkerAfter(DemandSignal.START_TIME, 0);
     assertThat(healthWithoutWorkers(demand)).isEqualTo(Health.State.UP);
     wantsWorkerAfter(MOMENT, 0);
     assertThat(healthWithoutWorkers(demand)).isEqualTo(Health.State.DEGRADED);
@@ -119,11 +119,11 @@ class WorkerDemandTest {
 
   @Test
   void aClusterMissesItsWorkersAtOnce() throws Exception {
-    assertThat(healthWithoutWorkers(new WorkerDemand(Optional.empty(), uploads::get, timer)))
+    assertThat(healthWithoutWorkers(new DemandSignal(Optional.empty(), uploads::get, timer)))
         .isEqualTo(Health.State.DEGRADED);
   }
 
-  private static Health.State healthWithoutWorkers(WorkerDemand demand) throws Exception {
+  private static Health.State healthWithoutWorkers(DemandSignal demand) throws Exception {
     return HealthChecks.workers(() -> 0, () -> 0, demand::isMetInTime).probe().call().status();
   }
 }
