@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,12 +42,14 @@ class MoveIT {
       TestCluster.stopped(
           Path.of(System.getProperty("java.io.tmpdir")), Map.of("TRAINYARD_PORTS", "any"));
 
+  private final SoftAssertions softly = new SoftAssertions();
   private String token = "";
   private String whole = "";
 
   @AfterEach
   void stop() {
     home.close();
+    softly.assertAll();
   }
 
   @Test
@@ -130,8 +134,23 @@ class MoveIT {
                   .filter(name -> name.startsWith("box-")))
           .containsExactly("box-" + topology);
     }
-    observe().forEach((what, now) -> assertThat(now).as(what).isEqualTo(before.get(what)));
+    observe().forEach((what, now) -> compare(topology + ": " + what, before.get(what), now));
     home.succeed("audit");
+  }
+
+  /** Names the field that differs, because the answers are long. */
+  private void compare(String path, @Nullable JsonNode before, JsonNode now) {
+    if (before == null || before.size() == 0 || before.size() != now.size()) {
+      softly.assertThatObject(now).as(path).isEqualTo(before);
+    } else if (before.isArray()) {
+      for (int i = 0; i < before.size(); i++) {
+        compare(path + "/" + i, before.get(i), now.path(i));
+      }
+    } else {
+      before
+          .fieldNames()
+          .forEachRemaining(name -> compare(path + "/" + name, before.get(name), now.path(name)));
+    }
   }
 
   private Map<String, JsonNode> observe() {
@@ -146,7 +165,8 @@ class MoveIT {
             "runs/" + whole + "/logs")) {
       HttpResponse<String> answer = home.get("/api/v1/" + route);
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-      seen.put(route, TestCluster.json(answer));
+      // Where live data continues is a position in shared topics, which moves on by itself.
+      seen.put(route, ((ObjectNode) TestCluster.json(answer)).without("end"));
     }
     HttpResponse<String> answer =
         home.send(
