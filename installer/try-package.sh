@@ -238,6 +238,10 @@ fi
 say "Offline: the control center"
 use_window
 
+say "Offline: the move into the cluster, and a training there"
+offline trainyard up --detach >"$results/move.log" || { cat "$results/move.log"; fail "trainyard up"; }
+train cluster trainyard train mlp
+
 say "Removal while Trainyard runs"
 check_removal
 

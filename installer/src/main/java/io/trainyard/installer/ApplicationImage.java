@@ -33,8 +33,7 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
       "desktop-app/src/main/resources/io/trainyard/desktop/theme/fonts";
 
   /** Windows has no local cluster, because Cassandra has no build for it. */
-  private static final Set<String> NOT_ON_WINDOWS =
-      Set.of("node", "kafka", "cassandra", "redis", "child");
+  private static final Set<String> NOT_ON_WINDOWS = Set.of("kafka", "cassandra", "redis");
 
   /** A rehearsal with the image's own Java creates these files again. */
   private static final Set<String> MADE_BY_REHEARSAL =

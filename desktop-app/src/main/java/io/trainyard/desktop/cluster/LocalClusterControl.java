@@ -10,6 +10,7 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.LocalStart;
 import io.trainyard.localcluster.control.StartFailedException;
 import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.StartPlan;
@@ -58,7 +59,15 @@ public final class LocalClusterControl {
 
   /** Whether the window starts this home without a question. Looks only at a few file names. */
   public boolean startsUnasked() {
-    return HomeMode.of(home.active()).topology().isEmbedded();
+    return !wantsCluster() && HomeMode.of(home.active()).topology().isEmbedded();
+  }
+
+  /** As after {@code trainyard --cluster box desktop}. */
+  private boolean wantsCluster() {
+    return environment
+        .getOrDefault(ClusterKind.VARIABLE, "")
+        .strip()
+        .equalsIgnoreCase(ClusterKind.BOX.name());
   }
 
   /** Starts the embedded mode before there is a window, if this home has that mode. */
@@ -85,9 +94,11 @@ public final class LocalClusterControl {
       StartIntent intent, Download.Progress onJavaDownload, Consumer<LocalClusterStatus> onStatus)
       throws IOException, InterruptedException {
     RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
+    StartIntent wanted =
+        intent == StartIntent.HOME && wantsCluster() ? StartIntent.CLUSTER : intent;
     StartListener listener = new StartListener(onJavaDownload, onStatus);
     try {
-      return new LocalStart(intent.options(home.active(), ports), environment, listener)
+      return new LocalStart(wanted.options(home.active(), ports), environment, listener)
           .awaitReady(Map.of());
     } catch (StartFailedException e) {
       throw new LocalClusterException(e.getMessage() + "\n" + String.join("\n", e.excerpt()), e);
@@ -134,8 +145,8 @@ public final class LocalClusterControl {
     if (own.isEmpty()) {
       return LocalUse.NOT_OURS;
     } else if (own.get().phase() == LocalClusterPhase.STARTING) {
-      // Nothing trains yet, and a move can be repeated.
-      return LocalUse.IDLE;
+      // Runs that were active before a move go on after it.
+      return own.get().move().isPresent() ? LocalUse.MOVING : LocalUse.IDLE;
     }
     return new ActiveClusterFinder(home, "")
         .find(DesktopSettings.DEFAULTS)

@@ -16,6 +16,8 @@ public enum LocalUse {
   TRAINING,
   /** Other programs have got predictions, and may ask again. */
   SERVING,
+  /** The data is moving to the other mode. */
+  MOVING,
   /** The master does not answer. */
   UNKNOWN;
 

@@ -45,6 +45,7 @@ final class WindowClosing implements EventHandler<WindowEvent> {
   private void decide(Translations texts, LocalUse use) {
     switch (use) {
       case TRAINING -> ask(texts, texts.get("shell.closing.training"));
+      case MOVING -> ask(texts, texts.get("shell.closing.moving"));
       case UNKNOWN -> ask(texts, texts.get("shell.closing.unknown"));
       case NOT_OURS, IDLE, SERVING -> stage.close();
     }

@@ -1,6 +1,7 @@
 package io.trainyard.cli;
 
 import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
@@ -10,6 +11,7 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -51,16 +53,30 @@ public final class DownCommand implements Callable<Integer> {
           "This computer has joined the cluster of another one, whose data only that computer can"
               + " delete. To leave the cluster, type `trainyard leave`.");
     }
-    if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home).describe())) {
+    if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home, cluster.kind()).describe())) {
       return ExitCode.USAGE;
     }
-    stop(home);
     if (purge) {
-      // Listed again, because a move may have renamed the folders meanwhile.
-      LocalClusterDataPurge.of(home).deleteAll();
-      console.print("The data of the local cluster was deleted.");
+      stopAndPurge(home);
+    } else {
+      stop(home);
     }
     return ExitCode.OK;
+  }
+
+  /** A command that reads must not start the embedded mode on data that is being deleted. */
+  private void stopAndPurge(TrainyardHome home) throws Exception {
+    HomeLock starts = HomeLock.acquire(home.launchLock(), Duration.ofMinutes(5));
+    try (starts) {
+      stop(home);
+      // Listed again, because a move may have renamed the folders meanwhile.
+      LocalClusterDataPurge purged = LocalClusterDataPurge.of(home, cluster.kind());
+      purged.deleteAll();
+      console.print(
+          purged.folders().isEmpty() && cluster.kind() != null
+              ? "The chosen mode has no data; nothing was deleted."
+              : "The data of the local cluster was deleted.");
+    }
   }
 
   private int stopContainers() throws Exception {

@@ -1,7 +1,9 @@
 package io.trainyard.cli;
 
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the data of the local cluster. It only touches folders with the marker file that the
@@ -22,11 +25,19 @@ record LocalClusterDataPurge(List<Path> folders) {
     folders = List.copyOf(folders);
   }
 
-  static LocalClusterDataPurge of(TrainyardHome home) throws IOException {
+  /**
+   * @param kind limits it to the embedded mode or to the local clusters; null for both
+   */
+  static LocalClusterDataPurge of(TrainyardHome home, @Nullable ClusterKind kind)
+      throws IOException {
+    String embedded = LocalClusterFolder.of(home, Topology.embedded()).root().toString();
     List<Path> folders = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(home.folder(), "box-*")) {
       for (Path folder : found) {
-        if (Files.exists(folder.resolve(LocalClusterFolder.FINGERPRINT_FILE))) {
+        boolean chosen =
+            kind == null
+                || (kind == ClusterKind.EMBEDDED) == folder.toString().startsWith(embedded);
+        if (chosen && Files.exists(folder.resolve(LocalClusterFolder.FINGERPRINT_FILE))) {
           folders.add(folder);
         }
       }

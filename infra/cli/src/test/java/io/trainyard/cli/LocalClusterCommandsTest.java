@@ -164,4 +164,20 @@ class LocalClusterCommandsTest {
     assertThat(box).doesNotExist();
     assertThat(stranger).exists();
   }
+
+  @Test
+  void aPurgeOfOneModeKeepsTheDataOfTheOther() throws Exception {
+    for (String name : List.of("box-embedded", "box-default", "box-full")) {
+      Files.writeString(
+          Files.createDirectory(home.resolve(name)).resolve(LocalClusterFolder.FINGERPRINT_FILE),
+          "x");
+    }
+    CommandSession session = new CommandSession(home, false, "");
+
+    assertThat(session.run("--cluster", "embedded", "down", "--purge", "--yes")).isZero();
+
+    assertThat(home.resolve("box-embedded")).doesNotExist();
+    assertThat(home.resolve("box-default")).exists();
+    assertThat(home.resolve("box-full")).exists();
+  }
 }

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,11 @@ public record StartPlan(
    * @throws LocalClusterException if the start is refused
    */
   public void check() throws IOException {
-    check(mode.home().folder().toFile().getUsableSpace());
+    // The next start deletes the copy of a move that was killed.
+    Path leftover = LocalClusterFolder.ofMove(mode.home()).root();
+    long freed =
+        source != null && Files.exists(leftover) ? size(new LocalClusterFolder(leftover)) : 0;
+    check(mode.home().folder().toFile().getUsableSpace() + freed);
   }
 
   void check(long freeBytes) throws IOException {

@@ -4,6 +4,7 @@ import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -22,9 +23,13 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
   BenchReport.Cluster cluster() {
     ClusterView view = client.cluster().view();
     List<WorkerView> workers = view.workers().stream().filter(WorkerView::isUp).toList();
+    int onDemand = waitsForWork(view) ? 1 : 0;
     int slots = workers.stream().mapToInt(WorkerView::slots).sum();
     return new BenchReport.Cluster(
-        view.version(), workers.size(), slots, view.queued() + view.running());
+        view.version(),
+        workers.size() + onDemand,
+        slots + onDemand,
+        view.queued() + view.running());
   }
 
   int workerCount() {
@@ -46,8 +51,19 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
   }
 
   private Optional<Long> freeWorkers(int wanted) {
-    long free = runningWorkers().stream().filter(worker -> worker.freeSlots() > 0).count();
+    ClusterView view = client.cluster().view();
+    long free =
+        waitsForWork(view)
+            ? 1
+            : view.workers().stream().filter(one -> one.isUp() && one.freeSlots() > 0).count();
     return free < wanted ? Optional.empty() : Optional.of(free);
+  }
+
+  /** The embedded mode starts its worker for the next run. */
+  private static boolean waitsForWork(ClusterView view) {
+    return Health.EMBEDDED.equals(view.health().mode())
+        && view.workers().stream().noneMatch(WorkerView::isUp)
+        && view.queued() + view.running() == 0;
   }
 
   /** The metrics of the master, or of a node that answers for it, and of all workers. */
