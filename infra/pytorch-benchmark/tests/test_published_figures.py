@@ -14,21 +14,21 @@ MEASURED = (
 )
 
 
-def published():
+def published() -> dict[str, list[float]]:
     """The scores of Trainyard, CatBoost, LightGBM and the linear model, by table."""
     plain = SECTION.replace("\N{MINUS SIGN}", "-")
     rows = re.findall(r"^\| (\S+) \| [\d,]* \|((?: -?\d\.\d+ \|){4})", plain, re.MULTILINE)
     return {name: [float(cell) for cell in cells.split("|")[:-1]] for name, cells in rows}
 
 
-def test_no_measured_table_leaves_the_unseen_group():
+def test_no_measured_table_leaves_the_unseen_group() -> None:
     unseen = {table.name for table in public_tables.UNSEEN}
 
     assert unseen >= set(MEASURED.split())
     assert set(published()) == unseen | {"**mean**"}
 
 
-def test_the_published_means_and_the_lead_follow_from_all_rows():
+def test_the_published_means_and_the_lead_follow_from_all_rows() -> None:
     tables = published()
     stated = tables.pop("**mean**")
     means = [mean(scores) for scores in zip(*tables.values(), strict=True)]

@@ -64,6 +64,8 @@ public final class ClusterStores implements Stores {
   }
 
   /**
+   * Connects to the services.
+   *
    * @param timeout how long to wait for each service, which may be starting too
    */
   public static Stores open(
