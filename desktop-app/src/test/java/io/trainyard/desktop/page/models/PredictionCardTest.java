@@ -224,7 +224,7 @@ class PredictionCardTest {
               new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
           new Scene(card).getRoot().applyCss();
           prediction.ask(question);
-          assertThat(words(card)).anyMatch(text -> text.contains("loads the encoder"));
+          assertThat(words(card)).anyMatch(text -> text.contains("the encoder is being loaded"));
 
           held.doAll();
           assertThat(words(card)).doesNotContain("Predicting…");

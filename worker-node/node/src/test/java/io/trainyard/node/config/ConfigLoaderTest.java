@@ -68,6 +68,8 @@ class ConfigLoaderTest {
     environment.put("TRAINYARD_THREADS_FILE", "/srv/threads");
     environment.put("TRAINYARD_HOME", "/srv/home");
     environment.put("TRAINYARD_DATA_DIR", "/srv/data");
+    environment.put("TRAINYARD_EMBEDDED_DIR", "/srv/store");
+    environment.put("TRAINYARD_DEMAND_FILE", "/srv/demand");
     environment.put("TRAINYARD_MNIST_DIR", "/srv/mnist");
     environment.put("TRAINYARD_WEIGHTS_DIR", "/srv/weights");
     environment.put("TRAINYARD_AUTH", "token");

@@ -108,7 +108,7 @@ public final class KafkaLog implements RecordLog, AutoCloseable {
 
   /** Kafka's own futures, and all that follow from them, ignore time limits. */
   private static <T> CompletableFuture<T> plain(KafkaFuture<T> future) {
-    return CompletableFuture.completedFuture(future).thenCompose(KafkaFuture::toCompletionStage);
+    return CompletableFuture.completedFuture(true).thenCompose(now -> future.toCompletionStage());
   }
 
   @Override
