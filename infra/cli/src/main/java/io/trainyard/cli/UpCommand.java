@@ -80,12 +80,11 @@ public final class UpCommand implements Callable<Integer> {
           "This computer has joined the cluster of another one, so it starts only workers. For a"
               + " cluster of its own, type `trainyard leave` first.");
     }
-    supervisorClient
-        .status()
-        .filter(now -> now.phase().isAlive() && wanted.accepts(now))
-        .ifPresent(this::rejectOtherTopology);
+    Optional<LocalClusterStatus> running =
+        supervisorClient.status().filter(now -> now.phase().isAlive() && wanted.accepts(now));
+    running.ifPresent(this::rejectOtherTopology);
     LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
-    boolean found = !ready.wasStartedByThisProcess();
+    boolean found = running.isPresent() || !ready.wasStartedByThisProcess();
     if (found) {
       // Another command may have started it a moment ago.
       rejectOtherTopology(ready);

@@ -87,6 +87,7 @@ class LocalClusterCommandsIT {
               "auth-header",
               "box-default",
               "box.lock",
+              "launch.lock",
               "supervisor.lock",
               "supervisor.log");
     }
