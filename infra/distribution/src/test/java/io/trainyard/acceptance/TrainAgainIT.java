@@ -155,7 +155,7 @@ class TrainAgainIT {
                         one.predicted()))
             .toList();
     VersionRequest request = new VersionRequest(accepted, null, null, null, null);
-    client.datasets().addVersion("own-answers", request, List.of(), TransferProgress.NONE);
+    client.datasets().addVersion("own-answers@1", request, List.of(), TransferProgress.NONE);
 
     RunView second = again(first, "own-answers");
 
