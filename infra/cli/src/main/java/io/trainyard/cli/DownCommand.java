@@ -107,15 +107,17 @@ public final class DownCommand implements Callable<Integer> {
               : "Stopped processes that a crashed local cluster had left: " + leftovers + ".");
       return;
     }
+    boolean joined = Files.exists(home.joinedClusterFile());
     boolean embedded =
         Files.exists(LocalClusterFolder.of(home, Topology.embedded()).startedProcessesFile());
-    console.print("Stopping " + LocalClusterStatusPrinter.name(embedded) + " ...");
+    String what = joined ? "this computer's workers" : LocalClusterStatusPrinter.name(embedded);
+    console.print("Stopping " + what + " ...");
     end.shutDown();
     LocalCluster.cleanUp(home);
     console.print(
-        (embedded ? "The embedded mode" : "The local cluster")
-            + " has stopped; its data stays in "
-            + home.folder()
-            + ".");
+        joined
+            ? "This computer's workers have stopped; the shared cluster goes on without them."
+            : "%s has stopped; its data stays in %s."
+                .formatted(embedded ? "The embedded mode" : "The local cluster", home.folder()));
   }
 }

@@ -34,17 +34,34 @@ class LocalClusterCommandsTest {
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the local cluster does not run there")
   void downEndsASupervisorThatDoesNotAnswer() throws Exception {
+    assertThat(stopSilentSupervisor(TrainyardHome.open(home)))
+        .contains("The local cluster has stopped");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the local cluster does not run there")
+  void downOnAJoinedComputerSaysThatOnlyItsWorkersStop() throws Exception {
+    TrainyardHome joined = TrainyardHome.open(TrainyardHome.open(home).joined());
+    Files.createDirectories(joined.joinedClusterFile().getParent());
+    Files.writeString(joined.joinedClusterFile(), "{}");
+
+    assertThat(stopSilentSupervisor(joined))
+        .contains("the shared cluster goes on")
+        .doesNotContain("local cluster");
+  }
+
+  private String stopSilentSupervisor(TrainyardHome active) throws Exception {
     Process supervisor = new ProcessBuilder("sleep", "600").start();
     try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
       ProcessIdentity process = ProcessIdentity.of(supervisor.pid()).orElseThrow();
-      Path file = TrainyardHome.open(home).supervisorFile();
+      Path file = active.supervisorFile();
       Files.writeString(file, Json.text(Map.of("process", process, "port", silent.getLocalPort())));
       CommandSession commandSession = new CommandSession(home, false, "");
 
       assertThat(commandSession.run("down")).as("%s", commandSession.err()).isZero();
 
       assertThat(supervisor.isAlive()).isFalse();
-      assertThat(commandSession.out()).contains("The local cluster has stopped");
+      return commandSession.out();
     } finally {
       supervisor.destroyForcibly();
     }
