@@ -3,9 +3,11 @@ package io.trainyard.store;
 import com.github.luben.zstd.util.ZstdVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteJDBCLoader;
@@ -65,6 +67,10 @@ public final class NativeLibraries {
     Path part = Files.createTempFile(folder, "library", ".part");
     try {
       Files.copy(packed, part, StandardCopyOption.REPLACE_EXISTING);
+      // Otherwise a power cut leaves an empty library, with which no node can start.
+      try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+        written.force(true);
+      }
       Files.move(part, library, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(part);
