@@ -25,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordedAnswer(
     String path, @Nullable String contentType, @Nullable String body, JsonNode answer) {
-  /** They describe the cluster or the moment, or word what a code beside them says. */
+  /**
+   * They describe the cluster or the moment, or word what a code beside them says. An export has no
+   * held-out answers, so no version keeps their id on import.
+   */
   private static final Set<String> MAY_DIFFER =
-      Set.of("milliseconds", "loaded", "storedAt", "copies", "text");
+      Set.of("milliseconds", "loaded", "storedAt", "copies", "text", "answersId");
 
   /** Other processors round differently. */
   private static final double TOLERANCE = 1e-4;
