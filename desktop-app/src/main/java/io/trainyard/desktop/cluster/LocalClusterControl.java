@@ -59,15 +59,16 @@ public final class LocalClusterControl {
 
   /** Whether the window starts this home without a question. Looks only at a few file names. */
   public boolean startsUnasked() {
-    return !wantsCluster() && HomeMode.of(home.active()).topology().isEmbedded();
+    return chosen() != StartIntent.CLUSTER && HomeMode.of(home.active()).topology().isEmbedded();
   }
 
   /** As after {@code trainyard --cluster box desktop}. */
-  private boolean wantsCluster() {
-    return environment
-        .getOrDefault(ClusterKind.VARIABLE, "")
-        .strip()
-        .equalsIgnoreCase(ClusterKind.BOX.name());
+  private StartIntent chosen() {
+    return switch (ClusterKind.chosenIn(environment).orElse(ClusterKind.COMPOSE)) {
+      case BOX -> StartIntent.CLUSTER;
+      case EMBEDDED -> StartIntent.EMBEDDED;
+      case COMPOSE -> StartIntent.HOME;
+    };
   }
 
   /** Starts the embedded mode before there is a window, if this home has that mode. */
@@ -94,8 +95,7 @@ public final class LocalClusterControl {
       StartIntent intent, Download.Progress onJavaDownload, Consumer<LocalClusterStatus> onStatus)
       throws IOException, InterruptedException {
     RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
-    StartIntent wanted =
-        intent == StartIntent.HOME && wantsCluster() ? StartIntent.CLUSTER : intent;
+    StartIntent wanted = intent == StartIntent.HOME ? chosen() : intent;
     StartListener listener = new StartListener(onJavaDownload, onStatus);
     try {
       return new LocalStart(wanted.options(home.active(), ports), environment, listener)

@@ -14,7 +14,7 @@ public enum LocalUse {
   IDLE,
   /** A run or a search is active or waits, whoever has submitted it. */
   TRAINING,
-  /** Other programs have got predictions, and may ask again. */
+  /** Other programs have got predictions and may ask again, or data is being sent or fetched. */
   SERVING,
   /** The data is moving to the other mode. */
   MOVING,
@@ -23,7 +23,9 @@ public enum LocalUse {
 
   private static final Pattern SERVED =
       Pattern.compile(
-          "^trainyard_http_predictions_total\\{[^}]*client=\"other\"", Pattern.MULTILINE);
+          "^trainyard_http_(predictions_total\\{[^}]*client=\"other\""
+              + "|calls_active\\{[^}]*pool=\"(transfers|batches)\"[^}]*} [1-9])",
+          Pattern.MULTILINE);
 
   /** Asks the master now, because a script may just have submitted a run. Blocks. */
   static LocalUse of(TrainyardClient master) {

@@ -45,10 +45,9 @@ record ApplicationSession(
 
   /** Whether the window will show this computer. For any thread, before {@link #open}. */
   static boolean selectsThisComputer(TrainyardHome home, Map<String, String> environment) {
-    String chosen = environment.getOrDefault(ClusterKind.VARIABLE, "");
-    return chosen.isEmpty()
-        ? !DesktopSettingsStore.selectsSavedCluster(home.folder().resolve(FILE))
-        : !chosen.equalsIgnoreCase(ClusterKind.COMPOSE.name());
+    return ClusterKind.chosenIn(environment)
+        .map(kind -> kind != ClusterKind.COMPOSE)
+        .orElseGet(() -> !DesktopSettingsStore.selectsSavedCluster(home.folder().resolve(FILE)));
   }
 
   /**
@@ -65,7 +64,7 @@ record ApplicationSession(
     DesktopSettingsStore preferences =
         DesktopSettingsStore.open(home.folder().resolve(FILE), tasks);
     ComposeControl compose = new ComposeControl(home, environment);
-    choose(environment.getOrDefault(ClusterKind.VARIABLE, ""), preferences, compose);
+    ClusterKind.chosenIn(environment).ifPresent(kind -> choose(kind, preferences, compose));
     Translations texts = new Translations(language(preferences.get()));
     ActiveClusterFinder discovery = new ActiveClusterFinder(home, texts.get("shell.thisComputer"));
     PollingClusterConnection connection =
@@ -87,11 +86,10 @@ record ApplicationSession(
 
   /** Selects the cluster that the command line names; otherwise the last one stays selected. */
   private static void choose(
-      String cluster, DesktopSettingsStore preferences, ComposeControl compose) {
-    if (cluster.equalsIgnoreCase(ClusterKind.BOX.name())
-        || cluster.equalsIgnoreCase(ClusterKind.EMBEDDED.name())) {
+      ClusterKind kind, DesktopSettingsStore preferences, ComposeControl compose) {
+    if (kind != ClusterKind.COMPOSE) {
       preferences.change(now -> now.withCluster(null));
-    } else if (cluster.equalsIgnoreCase(ClusterKind.COMPOSE.name())) {
+    } else {
       compose
           .lastStarted()
           .ifPresent(docker -> preferences.change(now -> now.withClusterInUse(docker)));

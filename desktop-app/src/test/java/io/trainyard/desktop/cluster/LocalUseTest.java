@@ -16,20 +16,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LocalUseTest {
   @ParameterizedTest
   @CsvSource({
-    "0, 0, FINISHED, desktop, IDLE",
-    "0, 0, PAUSED,   desktop, IDLE",
-    "0, 0, FINISHED, other,   SERVING",
-    "1, 0, FINISHED, desktop, TRAINING",
-    "0, 1, FINISHED, other,   TRAINING",
-    "0, 0, RUNNING,  desktop, TRAINING"
+    "0, 0, FINISHED, desktop, 0, IDLE",
+    "0, 0, PAUSED,   desktop, 0, IDLE",
+    "0, 0, FINISHED, other,   0, SERVING",
+    "0, 0, FINISHED, desktop, 1, SERVING",
+    "1, 0, FINISHED, desktop, 0, TRAINING",
+    "0, 1, FINISHED, other,   0, TRAINING",
+    "0, 0, RUNNING,  desktop, 0, TRAINING"
   })
   void trainingComesBeforeThePredictionsOfOthers(
-      int queued, int running, String search, String predictedFor, LocalUse expected)
+      int queued, int running, String search, String predictedFor, int uploads, LocalUse expected)
       throws IOException {
     ObjectNode searches = golden(Route.SEARCHES);
     searches.path("searches").forEach(one -> ((ObjectNode) one).put("state", search));
     String metrics =
-        "# TYPE\ntrainyard_http_predictions_total{client=\"%s\"} 1.0\n".formatted(predictedFor);
+        """
+        # TYPE
+        trainyard_http_predictions_total{client="%s"} 1.0
+        trainyard_http_calls_active{node="master-1",pool="calls"} 1.0
+        trainyard_http_calls_active{node="master-1",pool="transfers"} %d.0
+        """
+            .formatted(predictedFor, uploads);
     try (TestMaster master = new TestMaster()) {
       master
           .on(

@@ -6,6 +6,7 @@ import io.trainyard.localcluster.home.ClusterKind;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +21,6 @@ public final class ChosenCluster implements ClusterAccess {
 
   public ChosenCluster(Console console) {
     this.console = console;
-  }
-
-  private static @Nullable ClusterKind parse(String name) {
-    if (name.isBlank()) {
-      return null;
-    }
-    try {
-      return ClusterKind.valueOf(name.strip().toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(
-          ClusterKind.VARIABLE + " must be embedded, box or compose, not " + name + ".", e);
-    }
   }
 
   /** The local cluster, whatever the environment says. */
@@ -69,9 +58,15 @@ public final class ChosenCluster implements ClusterAccess {
 
   /** Null if the user has chosen none. */
   public @Nullable ClusterKind kind() {
-    return selected == null
-        ? parse(console.environment().getOrDefault(ClusterKind.VARIABLE, ""))
-        : selected;
+    String name = console.environment().getOrDefault(ClusterKind.VARIABLE, "");
+    if (selected != null || name.isBlank()) {
+      return selected;
+    }
+    return ClusterKind.chosenIn(console.environment())
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    ClusterKind.VARIABLE + " must be embedded, box or compose, not " + name + "."));
   }
 
   @Override
@@ -92,6 +87,11 @@ public final class ChosenCluster implements ClusterAccess {
   @Override
   public boolean runsEmbedded() {
     return access().runsEmbedded();
+  }
+
+  @Override
+  public Optional<String> workerFailure() {
+    return access().workerFailure();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.client.TrainyardClient;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Access to the cluster that the commands use. Blocking; failures are TrainyardExceptions. */
@@ -19,6 +20,11 @@ public interface ClusterAccess {
   /** Whether the running one is the embedded mode. */
   default boolean runsEmbedded() {
     return false;
+  }
+
+  /** Why the worker of the embedded mode keeps exiting, if it does. */
+  default Optional<String> workerFailure() {
+    return Optional.empty();
   }
 
   /** The bearer token of the REST API. */

@@ -11,7 +11,6 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -56,27 +55,24 @@ public final class DownCommand implements Callable<Integer> {
     if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home, cluster.kind()).describe())) {
       return ExitCode.USAGE;
     }
-    if (purge) {
-      stopAndPurge(home);
-    } else {
+    HomeLock starts = HomeLock.againstStarts(home);
+    try (starts) {
       stop(home);
+      if (purge) {
+        purge(home);
+      }
     }
     return ExitCode.OK;
   }
 
-  /** A command that reads must not start the embedded mode on data that is being deleted. */
-  private void stopAndPurge(TrainyardHome home) throws Exception {
-    HomeLock starts = HomeLock.acquire(home.launchLock(), Duration.ofMinutes(5));
-    try (starts) {
-      stop(home);
-      // Listed again, because a move may have renamed the folders meanwhile.
-      LocalClusterDataPurge purged = LocalClusterDataPurge.of(home, cluster.kind());
-      purged.deleteAll();
-      console.print(
-          purged.folders().isEmpty() && cluster.kind() != null
-              ? "The chosen mode has no data; nothing was deleted."
-              : "The data of the local cluster was deleted.");
-    }
+  private void purge(TrainyardHome home) throws IOException {
+    // Listed again, because a move may have renamed the folders meanwhile.
+    LocalClusterDataPurge purged = LocalClusterDataPurge.of(home, cluster.kind());
+    purged.deleteAll();
+    console.print(
+        purged.folders().isEmpty() && cluster.kind() != null
+            ? "The chosen mode has no data; nothing was deleted."
+            : "The data of the local cluster was deleted.");
   }
 
   private int stopContainers() throws Exception {

@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
@@ -17,7 +18,9 @@ import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.sharing.JoinedHome;
 import io.trainyard.localcluster.sharing.Membership;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,17 +73,29 @@ public final class JoinCommand implements Callable<Integer> {
       throw new UsageException(
           "The token is missing; copy the whole line that `trainyard up --share` printed.");
     }
-    if (new SupervisorClient(own).status().isPresent()) {
-      throw new LocalClusterException(
-          "A local cluster is running; stop it with `trainyard down` before you join another one.");
-    }
+    refuseIfInUse(own);
     joined.checkSpace();
     JoinToken parsed = JoinToken.parse(typedToken());
     Membership membership =
         gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
+    new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
     joined.create(
         new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
     return start(topology, ports, limit);
+  }
+
+  /** An idle embedded mode is no obstacle: merely opening the window starts it. */
+  private static void refuseIfInUse(TrainyardHome own) throws IOException {
+    Optional<LocalClusterStatus> running = new SupervisorClient(own).status();
+    if (running.isPresent() && !running.get().isEmbedded()) {
+      throw new LocalClusterException(
+          "A local cluster is running; stop it with `trainyard down` before you join another one.");
+    }
+    if (running.isPresent()
+        && Files.exists(LocalClusterFolder.of(own, Topology.embedded()).demandFile())) {
+      throw new LocalClusterException(
+          "The embedded mode is at work; wait, or stop it with `trainyard down` before you join.");
+    }
   }
 
   /** Updates the address of the cluster that this computer has already joined. */

@@ -5,10 +5,13 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -150,6 +153,27 @@ public final class LocalClusterAccess implements ClusterAccess {
   public boolean runsEmbedded() {
     return Files.exists(console.home().clusterFile())
         && clusterFile().topology().equals(Topology.embedded().name());
+  }
+
+  @Override
+  public Optional<String> workerFailure() {
+    LocalClusterFolder folder = LocalClusterFolder.of(console.home(), Topology.embedded());
+    try {
+      return new SupervisorClient(console.home())
+          .status().filter(LocalClusterStatus::isEmbedded).stream()
+              .flatMap(status -> status.services().stream())
+              .filter(
+                  one ->
+                      one.kind() == ServiceKind.WORKER && one.restarts() > 1 && one.why() != null)
+              .findFirst()
+              .map(
+                  one ->
+                      "The worker does not start: it %s. See %s, and `trainyard doctor`."
+                          .formatted(one.why(), folder.log(Service.named(one.name()))));
+    } catch (IOException | LocalClusterException e) {
+      // The follower of the run reports a cluster that does not answer.
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.cli;
 
+import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.LocalSecrets;
@@ -47,8 +48,11 @@ public final class RotateCommand implements Callable<Integer> {
     SupervisorClient supervisor = new SupervisorClient(home);
     Optional<LocalClusterStatus> running = supervisor.status().filter(now -> now.phase().isAlive());
     boolean shared = new LocalSecrets(home).areShared();
-    stop(home, supervisor);
-    new LocalSecrets(home).replace();
+    HomeLock starts = HomeLock.againstStarts(home);
+    try (starts) {
+      stop(home, supervisor);
+      new LocalSecrets(home).replace();
+    }
     console.print("The access token and the password are new; `trainyard token` prints the token.");
     if (shared) {
       console.print("The cluster is no longer shared; other computers must leave and join again.");

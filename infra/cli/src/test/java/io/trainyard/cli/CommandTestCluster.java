@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -41,6 +42,7 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+  private Optional<String> workerFailure = Optional.empty();
 
   @Command(name = "trainyard")
   private static final class Root {}
@@ -139,6 +141,15 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
   @Override
   public OptionalLong memoryBytes() {
     return OptionalLong.of(2_900_000_000L);
+  }
+
+  public void failWorker(String sentence) {
+    workerFailure = Optional.of(sentence);
+  }
+
+  @Override
+  public Optional<String> workerFailure() {
+    return workerFailure;
   }
 
   @Override

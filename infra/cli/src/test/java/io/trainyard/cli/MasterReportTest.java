@@ -28,6 +28,7 @@ class MasterReportTest {
           null,
           null,
           List.of(),
+          null,
           null);
 
   @Test

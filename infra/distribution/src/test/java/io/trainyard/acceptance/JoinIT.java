@@ -31,6 +31,8 @@ class JoinIT {
       try {
         String join = share(sharing);
         assertThat(join).startsWith("join 10.77.0.1:7443 ");
+        // As after a first look at the window.
+        succeed(joining, "start");
         succeed(joining, (join + " --name laptop --workers 1").split(" ", -1));
         assertThat(stateOf(JOINED, sharing)).isEqualTo("UP");
         assertThat(computersOf(sharing)).hasSize(2).contains("laptop");

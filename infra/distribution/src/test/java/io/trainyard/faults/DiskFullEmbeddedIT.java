@@ -55,6 +55,21 @@ class DiskFullEmbeddedIT {
     }
   }
 
+  @Test
+  void aStartEndsAndSaysWhy() {
+    try (LimitedDisk disk = LimitedDisk.mount(temp.resolve("disk"), 300);
+        TestCluster home = TestCluster.embedded(disk.folder(), Map.of())) {
+      home.succeed("down");
+      disk.fill();
+
+      assertThat(home.trainyard("runs").err()).contains("cannot start", "No space left");
+
+      home.succeed("down");
+      disk.empty();
+      home.succeed("runs");
+    }
+  }
+
   private void assertRefusesWrites(FaultTestCluster cluster) {
     FaultMeasurement measurement = cluster.measure("full disk");
     long moment = FaultMeasurement.now();

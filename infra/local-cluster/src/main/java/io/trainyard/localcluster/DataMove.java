@@ -36,6 +36,7 @@ public final class DataMove {
   private final CompletableFuture<Void> cancelled;
   private final LocalClusterFolder source;
   private final LocalClusterFolder copy;
+  private final MoveOutput output;
 
   /** Called on the thread of {@link #run}. */
   public interface Listener {
@@ -60,6 +61,7 @@ public final class DataMove {
     this.cancelled = cancelled;
     this.source = LocalClusterFolder.of(home, from);
     this.copy = LocalClusterFolder.ofMove(home);
+    this.output = new MoveOutput(from.name(), listener);
   }
 
   /**
@@ -79,18 +81,29 @@ public final class DataMove {
         FileTree.delete(copy.data());
         throw failed(e);
       }
-      new MoveCommit(from.name(), to.name()).commit(home);
-      listener.note(
-          "The data has moved from " + from.description() + " to " + to.description() + ".");
+      commit();
+    }
+  }
+
+  /** What was left out may be mended, for example from a backup, as long as the source exists. */
+  private void commit() throws IOException {
+    String kept =
+        output.leftOut() ? source.aside(Clock.systemUTC()).getFileName().toString() : null;
+    new MoveCommit(from.name(), to.name(), kept).commit(home);
+    listener.note(
+        "The data has moved from " + from.description() + " to " + to.description() + ".");
+    if (kept != null) {
+      listener.note("The source stays in " + home.folder().resolve(kept) + " until you delete it.");
     }
   }
 
   private LocalClusterException failed(Exception cause) {
     return new LocalClusterException(
-        "The data could not be moved. %s It stays in %s, which `trainyard start` starts."
+        "The data could not be moved. %s It stays in %s, which `trainyard --cluster %s start` starts."
             .formatted(
                 cause instanceof LocalClusterException ? cause.getMessage() : cause + ".",
-                from.description()),
+                from.description(),
+                from.isEmbedded() ? "embedded" : "box"),
         cause);
   }
 
@@ -128,7 +141,6 @@ public final class DataMove {
       throws IOException, InterruptedException {
     report(MoveProgress.Step.COPY);
     LaunchSpec launchSpec = new LaunchSpecFactory(cluster, System.getenv()).createMove(embedded);
-    MoveOutput output = new MoveOutput(from.name(), listener);
     Process process = launchSpec.builder().start();
     try (BufferedReader lines = process.inputReader(UTF_8);
         Writer log = Files.newBufferedWriter(launchSpec.log())) {

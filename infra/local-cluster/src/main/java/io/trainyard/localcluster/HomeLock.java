@@ -1,5 +1,6 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -58,10 +59,19 @@ public final class HomeLock implements AutoCloseable {
     } catch (TimeoutException e) {
       channel.close(); // This also ends the thread.
       throw alreadyHeld(file);
+    } catch (InterruptedException e) {
+      channel.close();
+      throw e;
     } catch (ExecutionException e) {
       channel.close();
       throw new IOException(file + " cannot be locked", e.getCause());
     }
+  }
+
+  /** Keeps other commands, which start Trainyard by themselves, waiting until it is closed. */
+  public static HomeLock againstStarts(TrainyardHome home)
+      throws IOException, InterruptedException {
+    return acquire(home.launchLock(), Duration.ofMinutes(5));
   }
 
   private static LocalClusterException alreadyHeld(Path file) {

@@ -138,6 +138,14 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
+  /** Refuses the ports that {@link #start} would refuse, so that no data moves in vain. */
+  public static void checkPorts(TrainyardHome home, Topology topology, RequestedPorts ports)
+      throws IOException {
+    try (PortReservations trial = PortReservations.ofThisMachine()) {
+      var unused = allocate(trial, LocalClusterFolder.of(home, topology), topology, ports);
+    }
+  }
+
   /** Starts the services without nodes and tells no client. The caller keeps the home's lock. */
   static LocalCluster startForMove(
       TrainyardHome home, LocalClusterFolder folder, Topology topology, Installation installation)

@@ -84,8 +84,7 @@ public final class LocalWorkers {
   synchronized void addExtra() throws IOException {
     if (!changedByUser) {
       Service worker = nextWorker(config.endpoints());
-      start(worker);
-      extra.add(worker.name());
+      start(worker, () -> extra.add(worker.name()));
     }
   }
 
@@ -104,8 +103,7 @@ public final class LocalWorkers {
   synchronized void addOnDemand() throws IOException {
     if (isEmpty()) {
       Service worker = nextWorker(config.endpoints());
-      start(worker);
-      onDemand = worker;
+      start(worker, () -> onDemand = worker);
     }
   }
 
@@ -120,11 +118,17 @@ public final class LocalWorkers {
 
   /** Starts an additional service. Returns before it is ready. */
   synchronized void start(Service service) throws IOException {
+    start(service, () -> {});
+  }
+
+  /** On a full disk, the service starts although this method fails. */
+  private void start(Service service, Runnable started) throws IOException {
     ServiceEndpoints now = config.endpoints();
     int port = new PortAllocator(reservations, ports).allocateAdditional(service, now);
     LocalClusterConfig extended = config.with(now.with(service, port));
     supervisorThread.add(
         new LaunchSpecFactory(extended, System.getenv()).create(service), extended);
+    started.run();
     update(extended);
   }
 

@@ -16,6 +16,8 @@ final class MoveOutput {
   private final String from;
   private Optional<String> failure = Optional.empty();
 
+  private boolean leftOut;
+
   MoveOutput(String from, DataMove.Listener listener) {
     this.from = from;
     this.listener = listener;
@@ -29,10 +31,16 @@ final class MoveOutput {
           MoveProgress.Step.valueOf(progress.group(1).toUpperCase(Locale.ROOT));
       listener.progress(new MoveProgress(from, step, Integer.parseInt(progress.group(2))));
     } else if (line.startsWith(NOTE)) {
+      leftOut = true;
       listener.note(line.substring(NOTE.length()));
     } else if (line.startsWith(FAILED)) {
       failure = Optional.of(line.substring(FAILED.length()));
     }
+  }
+
+  /** Whether the copy lacks something that the source has. */
+  boolean leftOut() {
+    return leftOut;
   }
 
   /** Why it ended with this exit code, as a sentence. */

@@ -51,6 +51,7 @@ class ServicesViewModelTest {
             null,
             null,
             List.of(),
+            null,
             null);
 
     List<ServiceSummary> workers =
@@ -280,6 +281,7 @@ class ServicesViewModelTest {
         null,
         null,
         List.of(),
+        null,
         null);
   }
 

@@ -30,6 +30,7 @@ final class SubmitAndFollow {
   private static final Duration CONTACT_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration TICK = Duration.ofMillis(200);
   private static final int TICKS_PER_POLL = 3;
+  private static final int TICKS_PER_WORKER_CHECK = 25;
 
   private final CommandContext context;
   private final FollowOptions options;
@@ -156,16 +157,22 @@ final class SubmitAndFollow {
     return run;
   }
 
-  private static RunView follow(TrainyardClient client, TrainingView view, RunView run)
+  private RunView follow(TrainyardClient client, TrainingView view, RunView run)
       throws InterruptedException {
     Progress progress = new Progress(view, FollowedRunState.of(run));
     try (RunFollower follower =
         new RunFollower(client, run.runId(), progress::show, CONTACT_TIMEOUT)) {
       Optional<RunView> ended = follower.awaitEnd(TICK);
       boolean hasEncoder = Encoder.of(run.hyperparameters()).isPresent();
+      boolean warned = false;
       for (int tick = 0; ended.isEmpty(); tick++) {
         if (hasEncoder && tick % TICKS_PER_POLL == 0 && progress.isBeforeTraining()) {
           poll(client, run.runId()).ifPresent(progress::polled);
+        }
+        if (!warned && tick % TICKS_PER_WORKER_CHECK == 0 && progress.isBeforeTraining()) {
+          Optional<String> failure = context.cluster().workerFailure();
+          failure.ifPresent(context.terminal()::notice);
+          warned = failure.isPresent();
         }
         progress.tick();
         ended = follower.awaitEnd(TICK);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -227,6 +228,24 @@ class TrainCommandTest extends TrainCommandFixture {
             "QUEUED: Waits for a free worker (2 busy).",
             "QUEUED: Waits for MNIST (6,361 of 70,000).",
             "RUNNING: Learns on worker-1.");
+  }
+
+  @Test
+  void saysOnceWhyTheWorkerDoesNotStart() {
+    withMnist();
+    withRun(ExampleRuns.succeeded(RUN));
+    cluster.failWorker("The worker does not start.");
+    cluster.on(
+        "/logs/stream",
+        exchange -> {
+          Awaitility.await().until(() -> !cluster.err().isEmpty());
+          over.set(true);
+          CommandTestCluster.events(exchange, BEGINNING + SUCCESS);
+        });
+
+    assertThat(cluster.run("train", "cnn")).isZero();
+
+    assertThat(cluster.err()).containsOnlyOnce("The worker does not start.");
   }
 
   private static void await(CountDownLatch latch) {

@@ -47,33 +47,6 @@ public record LocalClusterStatus(
     excerpt = List.copyOf(excerpt);
   }
 
-  public LocalClusterStatus(
-      LocalClusterPhase phase,
-      String topology,
-      int workers,
-      int copies,
-      long supervisorPid,
-      List<ServiceStatus> services,
-      Map<String, Long> memory,
-      @Nullable String movedAside,
-      @Nullable String failure,
-      List<String> excerpt,
-      @Nullable Integer threads) {
-    this(
-        phase,
-        topology,
-        workers,
-        copies,
-        supervisorPid,
-        services,
-        memory,
-        movedAside,
-        failure,
-        excerpt,
-        threads,
-        null);
-  }
-
   /**
    * How this supervisor has started.
    *

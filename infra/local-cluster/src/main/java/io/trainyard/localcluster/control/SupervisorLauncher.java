@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
@@ -75,7 +76,10 @@ public final class SupervisorLauncher {
             .start();
     supervisor.getOutputStream().close();
     try (BufferedReader output = supervisor.inputReader()) {
-      output.readLine();
+      String first = output.readLine();
+      if (first != null && first.startsWith(SupervisorMain.CANNOT_START)) {
+        throw new LocalClusterException(first);
+      }
     }
     return supervisor;
   }

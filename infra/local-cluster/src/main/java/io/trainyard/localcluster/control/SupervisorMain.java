@@ -20,6 +20,8 @@ public final class SupervisorMain {
 
   private static final String READY_LINE = "the supervisor is ready for requests";
 
+  static final String CANNOT_START = "Trainyard cannot start in ";
+
   private SupervisorMain() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
@@ -37,7 +39,13 @@ public final class SupervisorMain {
   private static void run(SupervisorOptions options) throws IOException, InterruptedException {
     SupervisorRuntime process = new SupervisorRuntime(options);
     Runtime.getRuntime().addShutdownHook(new Thread(process::close, "supervisor-shutdown"));
-    process.open();
+    try {
+      process.open();
+    } catch (IOException | RuntimeException e) {
+      // On a full disk, the log cannot take the reason, and the server's thread would never end.
+      System.out.println(CANNOT_START + options.home().folder() + ": " + e.getMessage() + ".");
+      System.exit(1);
+    }
     System.out.println(READY_LINE);
     System.exit(process.runUntilStopped());
   }

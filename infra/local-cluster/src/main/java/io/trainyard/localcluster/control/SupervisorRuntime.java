@@ -143,6 +143,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
   private void moveData() throws IOException, InterruptedException {
     Topology source = plan.source();
     if (source != null) {
+      LocalCluster.checkPorts(options.home(), plan.topology(), options.ports());
       try {
         new DataMove(options.home(), source, plan.topology(), this, stopRequested)
             .run(Installation.find());

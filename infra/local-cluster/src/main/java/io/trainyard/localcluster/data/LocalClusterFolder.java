@@ -81,9 +81,7 @@ public record LocalClusterFolder(Path root) {
     Optional<Path> aside = Optional.empty();
     Path mark = root.resolve(FINGERPRINT_FILE);
     if (Files.exists(mark) && !Files.readString(mark, UTF_8).equals(fingerprint.text())) {
-      Path destination =
-          root.resolveSibling(root.getFileName() + ".old-" + STAMP.format(clock.instant()));
-      aside = Optional.of(Files.move(root, destination));
+      aside = Optional.of(Files.move(root, aside(clock)));
     }
     PrivateFolder.create(root);
     PrivateFile.write(mark, fingerprint.text());
@@ -92,6 +90,11 @@ public record LocalClusterFolder(Path root) {
       Files.createDirectories(root.resolve(part));
     }
     return aside;
+  }
+
+  /** A name under which this folder can be kept, and which no start uses. */
+  public Path aside(Clock clock) {
+    return root.resolveSibling(root.getFileName() + ".old-" + STAMP.format(clock.instant()));
   }
 
   /** Kafka's cluster id. It is made once for each folder and is the same for all brokers. */

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record that a move is complete. Before it is on the disk, the source is the home's data;
@@ -22,14 +23,15 @@ import java.util.Optional;
  *
  * @param from the name of the source's topology
  * @param to the name of the target's topology
+ * @param keptAs the folder in which the source stays; null if it is deleted
  */
-public record MoveCommit(String from, String to) {
+public record MoveCommit(String from, String to, @Nullable String keptAs) {
   /** One change on the disk. It may be repeated. */
   interface Step {
     void run() throws IOException;
   }
 
-  /** Makes the copy in {@link LocalClusterFolder#ofMove} the data, and deletes the source. */
+  /** Makes the copy in {@link LocalClusterFolder#ofMove} the data, and removes the source. */
   public void commit(TrainyardHome home) throws IOException {
     run(steps(home));
   }
@@ -55,7 +57,10 @@ public record MoveCommit(String from, String to) {
         },
         () -> renameIfThere(copy.root(), home.localClusterFolder(to)),
         syncNames,
-        () -> renameIfThere(home.localClusterFolder(from), trash(home)),
+        () ->
+            renameIfThere(
+                home.localClusterFolder(from),
+                keptAs == null ? trash(home) : home.folder().resolve(keptAs)),
         syncNames,
         () -> Files.delete(file(home)),
         syncNames,

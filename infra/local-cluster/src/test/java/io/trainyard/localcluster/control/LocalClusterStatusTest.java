@@ -33,6 +33,7 @@ class LocalClusterStatusTest {
             null,
             null,
             List.of(),
+            null,
             null);
 
     assertThat(
@@ -61,6 +62,7 @@ class LocalClusterStatusTest {
             null,
             null,
             List.of(),
+            null,
             null);
 
     assertThat(status.countExtraWorkers()).isEqualTo(extra);

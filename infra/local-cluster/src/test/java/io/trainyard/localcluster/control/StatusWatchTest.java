@@ -121,7 +121,7 @@ class StatusWatchTest {
 
   private LocalClusterStatus status() {
     return new LocalClusterStatus(
-        phase, "default", 2, 1, 1, List.of(), Map.of(), null, null, List.of(), null);
+        phase, "default", 2, 1, 1, List.of(), Map.of(), null, null, List.of(), null, null);
   }
 
   @Test

@@ -39,6 +39,7 @@ class SupervisorClientTest {
           null,
           null,
           List.of(),
+          null,
           null);
 
   @TempDir Path folder;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MoveCommitTest extends HomeFixture {
   private static final int STEPS = 11;
@@ -72,10 +73,26 @@ class MoveCommitTest extends HomeFixture {
     assertThat(names()).containsExactly("box-default");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {STEPS_TO_RECORD, STEPS})
+  void keepsASourceOfWhichSomethingWasLeftOut(int done) throws IOException {
+    fill(Topology.embedded(), "source");
+    fill(LocalClusterFolder.ofMove(home()), Topology.standard(), "copy");
+    MoveCommit commit = new MoveCommit("embedded", "default", "box-embedded.old-1");
+    for (MoveCommit.Step step : commit.steps(home()).subList(0, done)) {
+      step.run();
+    }
+
+    MoveCommit.recover(home());
+
+    assertThat(content()).isEqualTo("copy");
+    assertThat(folder.resolve("box-embedded.old-1/data/runs")).hasContent("source");
+  }
+
   private void crashAfter(int done, Topology from, Topology to) throws IOException {
     fill(from, "source");
     fill(LocalClusterFolder.ofMove(home()), to, "copy");
-    List<MoveCommit.Step> steps = new MoveCommit(from.name(), to.name()).steps(home());
+    List<MoveCommit.Step> steps = new MoveCommit(from.name(), to.name(), null).steps(home());
     assertThat(steps).hasSize(STEPS);
     for (MoveCommit.Step step : steps.subList(0, done)) {
       step.run();
