@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
@@ -118,8 +119,7 @@ public final class LocalStart {
     if (plan.services().isCluster()) {
       Path unpacked = wanted.home().folder().resolve("bin");
       var unused =
-          new RedisBinary(environment.getOrDefault("PATH", ""), Installation.find(), unpacked)
-              .find();
+          new RedisBinary(SearchPath.of(environment), Installation.find(), unpacked).find();
     }
   }
 

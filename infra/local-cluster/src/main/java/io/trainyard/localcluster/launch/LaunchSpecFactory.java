@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.launch;
 
+import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -54,8 +55,7 @@ public final class LaunchSpecFactory {
         switch (service.kind()) {
           case KAFKA -> new KafkaLaunchConfig(config).command(service);
           case CASSANDRA -> new CassandraLaunchConfig(config).command(service);
-          case REDIS ->
-              new RedisLaunchConfig(config, environment.getOrDefault("PATH", "")).command(service);
+          case REDIS -> new RedisLaunchConfig(config, SearchPath.of(environment)).command(service);
           case MASTER, WORKER -> new NodeLaunchConfig(config, environment).command(service);
           case GATEWAY -> new GatewayLaunchConfig(config).gateway(service);
           case TUNNEL -> new GatewayLaunchConfig(config).tunnel(service);

@@ -5,49 +5,53 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** An installed converter. It works in a private folder, and sees only file names of ours. */
 public record ConverterProgram(Path path) {
-  /** An application that the Finder starts does not have Homebrew in its PATH. */
-  private static final String MAC_FOLDERS = ":/usr/bin:/opt/homebrew/bin:/usr/local/bin";
-
   /** The folders of this computer's programs, as in PATH. */
-  public static final String SEARCH_PATH =
-      Objects.requireNonNullElse(System.getenv("PATH"), "")
-          + (System.getProperty("os.name").startsWith("Mac") ? MAC_FOLDERS : "");
+  public static final String SEARCH_PATH = SearchPath.of(System.getenv());
 
   /** The programs that convert sounds. */
   public static final List<String> FOR_SOUNDS = List.of("ffmpeg", "ffmpeg.exe", "afconvert");
 
-  /** The fastest first. Windows has another convert.exe, which is therefore not named. */
+  /**
+   * The fastest first. Windows has another convert.exe, which is therefore not named. FFmpeg is for
+   * Windows, where it is the easiest to install.
+   */
   static final List<String> NAMES =
-      List.of("sips", "heif-dec", "heif-convert", "magick", "magick.exe", "convert");
+      List.of("sips", "heif-dec", "heif-convert", "magick", "magick.exe", "convert", "ffmpeg.exe");
 
   /** PNG loses nothing, but takes seconds for a photo. */
   private static final long MAX_PNG_PIXELS = 1_000_000;
 
   private static final String QUALITY = "92";
+  private static final int JPEG_FRAME = 0xFFC0;
 
   /** Returns a JPEG or PNG file; empty if the program fails or does not end in time. */
   Optional<byte[]> convert(HeifFile picture, Duration limit) throws IOException {
     Path folder = Files.createTempDirectory("trainyard-heif");
     try {
       String in = picture.isAvif() ? "in.avif" : "in.heic";
-      Files.write(folder.resolve(in), is("sips") ? picture.bytes() : picture.onlyMainPicture());
+      Files.write(
+          folder.resolve(in),
+          is("sips") || is("ffmpeg") ? picture.bytes() : picture.onlyMainPicture());
       String format =
           picture.isTransparent() || picture.pixels() <= MAX_PNG_PIXELS ? "png" : "jpeg";
       Path out = folder.resolve("out." + format);
       boolean done = run(arguments(in, format), folder, limit) && Files.isRegularFile(out);
-      return done && Files.size(out) > 0 && Files.size(out) <= PictureUse.MAX_STORED_FILE_BYTES
+      return done
+              && Files.size(out) > 0
+              && Files.size(out) <= PictureUse.MAX_STORED_FILE_BYTES
+              && (!is("ffmpeg") || isWhole(out, picture))
           ? Optional.of(Files.readAllBytes(out))
           : Optional.empty();
     } finally {
@@ -55,13 +59,22 @@ public record ConverterProgram(Path path) {
     }
   }
 
+  /** Before version 8.1, FFmpeg silently returns one tile of a photo. It rounds sizes to even. */
+  private static boolean isWhole(Path converted, HeifFile picture) throws IOException {
+    ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(converted));
+    boolean jpeg = file.getChar(0) == 0xFFD8;
+    int at = 2;
+    while (jpeg && file.getChar(at) != JPEG_FRAME) {
+      at += 2 + file.getChar(at + 2);
+    }
+    int columns = jpeg ? file.getChar(at + 7) : file.getInt(16);
+    int rows = jpeg ? file.getChar(at + 5) : file.getInt(20);
+    return Math.abs(columns - picture.columns()) <= 1 && Math.abs(rows - picture.rows()) <= 1;
+  }
+
   /** The programs that are installed now, in the order of their names. */
   public static List<ConverterProgram> find(List<String> names, String searchPath) {
-    List<File> folders =
-        Stream.of(searchPath.split(File.pathSeparator))
-            .map(File::new)
-            .filter(File::isAbsolute)
-            .toList();
+    List<File> folders = SearchPath.folders(searchPath);
     return names.stream()
         .flatMap(name -> folders.stream().map(folder -> new File(folder, name)))
         .filter(file -> file.isFile() && file.canExecute())
@@ -87,6 +100,13 @@ public record ConverterProgram(Path path) {
     String out = "out." + format;
     if (is("sips")) {
       return List.of("-s", "format", format, in, "--out", out);
+    } else if (is("ffmpeg")) {
+      return List.of(
+          ("-nostdin -protocol_whitelist file -f mov -i "
+                  + in
+                  + " -frames:v 1 -q:v 2 -update 1 "
+                  + out)
+              .split(" "));
     }
     // With the format in front, ImageMagick does not choose another decoder by the content.
     return is("heif-")

@@ -1,52 +1,75 @@
 package io.trainyard.contract.internal.converter;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The commands that install a converter: for HEIC and AVIF with their codecs, or for sounds. */
+/** The commands that install converters and libraries with the package manager of a computer. */
 public final class InstallCommand {
+  /** It converts both pictures and sounds, and needs no administrator. */
+  private static final String ON_WINDOWS = "winget install Gyan.FFmpeg";
+
   private InstallCommand() {}
 
-  public static String ofThisComputer() throws IOException {
+  /** A converter for HEIC and AVIF with their codecs. */
+  public static String ofThisComputer() {
     return of(System.getProperty("os.name"), osRelease());
   }
 
-  /** The command for this computer that installs FFmpeg, which converts sounds. */
-  public static String ofFfmpeg() throws IOException {
+  /** FFmpeg, which converts sounds. */
+  public static String ofFfmpeg() {
     return ofFfmpeg(System.getProperty("os.name"), osRelease());
   }
 
-  static String ofFfmpeg(String system, String osRelease) {
-    if (system.startsWith("Windows")) {
-      return "winget install Gyan.FFmpeg";
-    } else if (names(osRelease, "debian|ubuntu")) {
-      return "sudo apt install ffmpeg";
-    } else if (names(osRelease, "fedora|rhel")) {
-      return "sudo dnf install ffmpeg-free";
-    }
-    return names(osRelease, "arch") ? "sudo pacman -S ffmpeg" : "brew install ffmpeg";
+  /** On Linux and macOS. */
+  public static String ofOpenMp() {
+    return choose(osRelease(), "libgomp1", "libgomp", "gcc-libs", "libomp");
   }
 
-  private static String osRelease() throws IOException {
-    Path release = Path.of("/etc/os-release");
-    return Files.isReadable(release) ? Files.readString(release) : "";
+  /** What the control center needs on Linux. */
+  public static String ofWindowLibraries() {
+    return choose(
+        osRelease(),
+        "libgtk-3-0 libxtst6 libgl1 libxxf86vm1",
+        "gtk3 libXtst mesa-libGL libXxf86vm",
+        "gtk3 libxtst libglvnd libxxf86vm",
+        "gtk+3");
+  }
+
+  static String ofFfmpeg(String system, String osRelease) {
+    return system.startsWith("Windows")
+        ? ON_WINDOWS
+        : choose(osRelease, "ffmpeg", "ffmpeg-free", "ffmpeg", "ffmpeg");
   }
 
   static String of(String system, String osRelease) {
-    if (system.startsWith("Windows")) {
-      return "winget install ImageMagick.ImageMagick";
-    } else if (names(osRelease, "debian|ubuntu")) {
-      // Later releases have the codecs in packages of their own.
-      boolean builtIn = names(osRelease, "bullseye|bookworm|focal|jammy");
-      return "sudo apt install libheif-examples" + (builtIn ? "" : " libheif-plugin-libde265");
+    // Later releases have the codecs in packages of their own.
+    boolean builtIn = names(osRelease, "bullseye|bookworm|focal|jammy");
+    String apt = "libheif-examples" + (builtIn ? "" : " libheif-plugin-libde265");
+    return system.startsWith("Windows")
+        ? ON_WINDOWS
+        : choose(osRelease, apt, "libheif-tools libheif-freeworld", "libheif", "libheif");
+  }
+
+  private static String choose(
+      String osRelease, String apt, String dnf, String pacman, String brew) {
+    if (names(osRelease, "debian|ubuntu")) {
+      return "sudo apt install " + apt;
     } else if (names(osRelease, "fedora|rhel")) {
-      return "sudo dnf install libheif-tools libheif-freeworld";
-    } else if (names(osRelease, "arch")) {
-      return "sudo pacman -S libheif";
+      return "sudo dnf install " + dnf;
     }
-    return "brew install libheif";
+    return names(osRelease, "arch") ? "sudo pacman -S " + pacman : "brew install " + brew;
+  }
+
+  private static String osRelease() {
+    Path release = Path.of("/etc/os-release");
+    try {
+      return Files.isReadable(release) ? Files.readString(release) : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static boolean names(String osRelease, String words) {

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.converter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.internal.converter.HeifConverter.Result;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -59,6 +61,24 @@ class HeifConverterTest {
     assertThat(converter.works()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "64, png, NoConverter",
+    "128, png, Converted",
+    "64, jpeg, NoConverter",
+    "128, jpeg, Converted"
+  })
+  void anFfmpegThatReturnsOneTileCountsAsNone(int width, String format, String result)
+      throws IOException {
+    Path picture = bin.resolve("picture.png");
+    ImageIO.write(
+        new BufferedImage(width, 64, BufferedImage.TYPE_BYTE_GRAY), format, picture.toFile());
+    install("ffmpeg.exe", "cp '" + picture + "' out.png");
+
+    assertThat(converter(Duration.ofMinutes(1)).convert(PHOTO).getClass().getSimpleName())
+        .isEqualTo(result);
+  }
+
   @Test
   void aProgramThatHangsIsEndedAndNotStartedForEachPhoto() throws Exception {
     install("heif-convert", "echo $$ >> '" + bin + "/started'; exec sleep 100");
@@ -84,7 +104,7 @@ class HeifConverterTest {
     "Linux, ID=fedora, sudo dnf install libheif-tools libheif-freeworld",
     "Linux, ID=manjaro;ID_LIKE=arch, sudo pacman -S libheif",
     "Mac OS X, '', brew install libheif",
-    "Windows 11, '', winget install ImageMagick.ImageMagick"
+    "Windows 11, '', winget install Gyan.FFmpeg"
   })
   void eachSystemHasOneCommand(String system, String release, String command) {
     assertThat(InstallCommand.of(system, release.replace(';', '\n'))).isEqualTo(command);

@@ -166,9 +166,10 @@ public final class SoundFile {
 
   private void convert(Source source, SoundFormat format, List<ConverterProgram> programs)
       throws IOException, UnreadableSoundException {
-    if (programs.isEmpty() && complete) {
-      throw new UnreadableSoundException(
-          ImportNote.FAULT_NO_SOUND_CONVERTER, InstallCommand.ofFfmpeg());
+    // afconvert is on every Mac, but fails with many formats: only FFmpeg can call a file damaged.
+    boolean needsFfmpeg = complete && programs.stream().noneMatch(program -> program.is("ffmpeg"));
+    if (programs.isEmpty()) {
+      throw unconverted(needsFfmpeg);
     }
     Path folder = Files.createTempDirectory("trainyard-sound");
     try {
@@ -185,10 +186,17 @@ public final class SoundFile {
           }
         }
       }
-      throw new UnreadableSoundException(ImportNote.FAULT_UNDECODABLE);
+      throw unconverted(needsFfmpeg);
     } finally {
       ConverterProgram.delete(folder);
     }
+  }
+
+  private static UnreadableSoundException unconverted(boolean needsFfmpeg) {
+    return needsFfmpeg
+        ? new UnreadableSoundException(
+            ImportNote.FAULT_NO_SOUND_CONVERTER, InstallCommand.ofFfmpeg())
+        : new UnreadableSoundException(ImportNote.FAULT_UNDECODABLE);
   }
 
   private static void copy(Source source, Path to) throws IOException, UnreadableSoundException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.internal.converter.InstallCommand;
@@ -77,6 +78,35 @@ class HeifPicturesTest {
       assertThat(List.of(picture.width(), picture.height())).containsExactly(width, height);
       assertThat(quarters(picture.pixels())).isEqualTo(colours);
     }
+  }
+
+  /** The converter for Windows. It drops the last row or column of a HEIC with an odd size. */
+  @ParameterizedTest
+  @CsvSource({
+    "tiles, 360, 216, RBBB",
+    "orientation6, 26, 44, BRBB",
+    "orientation7, 26, 44, BBBR",
+    "turnedAvif, 27, 45, BRBB"
+  })
+  void ffmpegGivesTheUprightMainPicture(String name, int width, int height, String colours)
+      throws Exception {
+    for (ConverterProgram ffmpeg :
+        ConverterProgram.find(List.of("ffmpeg"), ConverterProgram.SEARCH_PATH).stream()
+            .limit(1)
+            .toList()) {
+      Files.createSymbolicLink(folder.resolve("ffmpeg.exe"), ffmpeg.path());
+    }
+    assumeTrue(converterIn(folder).works(), "needs FFmpeg 8.1 or later");
+
+    DecodedPicture picture =
+        PictureDecoder.decode(
+            HeifPictures.convert(sample(name), converterIn(folder)),
+            PAD,
+            HeaderCheck.NONE,
+            whole -> whole);
+
+    assertThat(List.of(picture.width(), picture.height())).containsExactly(width, height);
+    assertThat(quarters(picture.pixels())).isEqualTo(colours);
   }
 
   @Test

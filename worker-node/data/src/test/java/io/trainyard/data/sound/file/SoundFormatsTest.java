@@ -1,13 +1,17 @@
 package io.trainyard.data.sound.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,5 +57,17 @@ class SoundFormatsTest {
             converted ? ConverterProgram.SEARCH_PATH : "");
 
     assertThat(Tones.error(decoded, 440)).isLessThan(error);
+  }
+
+  /** Scripts that fail stand in for the programs. */
+  @ParameterizedTest
+  @DisabledOnOs(OS.WINDOWS)
+  @CsvSource({"afconvert, needs FFmpeg", "ffmpeg, damaged"})
+  void onlyFfmpegCanCallAWebmFileDamaged(String program, String fault) throws Exception {
+    Path script = Files.writeString(folder.resolve(program), "#!/bin/sh\nexit 1\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    byte[] webm = HexFormat.of().parseHex("1a45dfa39f4286810142f781");
+
+    assertThatThrownBy(() -> Tones.decode(webm, folder.toString())).hasMessageContaining(fault);
   }
 }
