@@ -18,8 +18,12 @@ final class Tile {
   /** The fewest columns that a tile writes. */
   static final int NARROW = 2 * LANES;
 
-  /** The most columns. Processors with 16 lanes have enough registers for the wide tile. */
-  static final int WIDTH = LANES == 16 ? 2 * NARROW : NARROW;
+  /** NEON, with 4 lanes, AVX-512, with 16, and SVE have 32 registers; AVX2 has 16. */
+  private static final boolean MANY_REGISTERS =
+      LANES == 4 || LANES == 16 || (LANES == 8 && System.getProperty("os.arch").equals("aarch64"));
+
+  /** The most columns. */
+  static final int WIDTH = MANY_REGISTERS ? 2 * NARROW : NARROW;
 
   /** From which sums start that replace the result. */
   static final float[] ZEROS = new float[WIDTH];

@@ -9,7 +9,7 @@ import jdk.incubator.vector.FloatVector;
 
 /**
  * The innermost loop for a {@link Tile} that is four vectors wide. Its sums and factors fill 24 of
- * the 32 registers of AVX-512.
+ * the 32 registers of AVX-512 or NEON.
  */
 final class WideTileProduct {
   private WideTileProduct() {}

@@ -39,6 +39,42 @@ class PanelsTest {
     }
   }
 
+  /** The build runs this again with NEON's 4 lanes. Each result is rounded like one plain chain. */
+  @Test
+  void wideAndNarrowTilesGiveTheSameBits() {
+    assertThat(VectorWidth.LANES != 4 || Tile.WIDTH == 16).as("NEON has the wide tile").isTrue();
+    SplittableRandom random = new SplittableRandom(2);
+    int depth = 170;
+    int columns = Tile.WIDTH + Tile.NARROW;
+    Matrix left = fractions(Tile.HEIGHT, depth, random);
+    Matrix right = fractions(depth, columns, random);
+    Matrix product = new Matrix().reserve(Tile.HEIGHT, columns);
+    Panels panels = new Panels();
+    panels.pack(right.whole(), depth, columns, Splitter.NONE);
+
+    panels.multiply(left.whole(), Tile.HEIGHT, product.whole(), false);
+
+    for (int row = 0; row < Tile.HEIGHT; row++) {
+      float[] chains = new float[columns];
+      for (int i = 0; i < depth; i++) {
+        for (int column = 0; column < columns; column++) {
+          chains[column] = Math.fma(left.row(row)[i], right.row(i)[column], chains[column]);
+        }
+      }
+      assertThat(product.row(row)).startsWith(chains);
+    }
+  }
+
+  private static Matrix fractions(int rows, int columns, SplittableRandom random) {
+    Matrix matrix = new Matrix().reserve(rows, columns);
+    for (float[] row : matrix.rows()) {
+      for (int column = 0; column < columns; column++) {
+        row[column] = random.nextFloat(-1, 1);
+      }
+    }
+    return matrix;
+  }
+
   private static float[] twiceTheProduct(float[] left, Matrix right, int depth, int columns) {
     float[] sums = new float[columns];
     for (int i = 0; i < depth; i++) {
