@@ -1,6 +1,7 @@
 package io.trainyard.desktop;
 
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
@@ -48,8 +49,8 @@ public final class DesktopMain {
     System.err.println(
         "The control center needs "
             + missing
-            + ", which is missing. On Debian and Ubuntu, install it with: "
-            + WindowLibraries.INSTALL);
+            + ", which is missing. Install it with: "
+            + InstallCommand.ofWindowLibraries());
     System.exit(1);
   }
 }

@@ -33,6 +33,8 @@ class DoctorIT {
         .doesNotContain("FAILS");
     assertThat(doctor.exitCode()).isZero();
     assertThat(found(report, "Maths")).startsWith("The maths library loads");
+    assertThat(found(report, "Trees")).isEqualTo("XGBoost loads");
+    assertThat(found(report, "Encoders")).isEqualTo("ONNX Runtime and the tokenizers load");
     assertThat(folder.resolve("home").toFile().list())
         .as("files that the checks leave")
         .isSubsetOf("token", "auth-header", "bin", "cache");

@@ -4,8 +4,11 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.encoder.EncoderUnavailableException;
+import io.trainyard.engine.natives.VisualCppRuntime;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.NativesMissingException;
+import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.config.ConfigException;
 import io.trainyard.node.config.ConfigLoader;
 import io.trainyard.node.config.EffectiveConfig;
@@ -18,6 +21,8 @@ import io.trainyard.store.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -34,6 +39,7 @@ public final class Main {
 
   public static void main(String[] arguments) throws InterruptedException {
     Downloader.allowProxyPasswords();
+    VisualCppRuntime.preferInstalled();
     NodeConfig config;
     try {
       NodeFlags flags = NodeFlags.parse(arguments);
@@ -64,10 +70,19 @@ public final class Main {
     ConfiguredStores.nativesFolder().ifPresent(NativeLibraries::installZstdIn);
   }
 
-  /** Prints the report, or the reason why there is none, as the last line. */
+  /**
+   * Prints the report with the libraries that do not load, or the reason why there is none, as the
+   * last line.
+   */
   private static int printMathsReport() {
     try {
-      System.out.println(Json.text(new NativeRuntime(System.getenv()).report()));
+      // Before ND4J, as in a worker that has not trained yet.
+      Map<String, Object> report = new LinkedHashMap<>();
+      XgBoost.whyUnavailable().ifPresent(failure -> report.put("trees", failure));
+      EncoderUnavailableException.tryLibraries()
+          .ifPresent(failure -> report.put("encoders", failure));
+      report.put("maths", new NativeRuntime(System.getenv()).report());
+      System.out.println(Json.text(report));
       return 0;
     } catch (NativesMissingException e) {
       System.out.println(e.getMessage());

@@ -39,6 +39,12 @@ record DoctorText(Style style, boolean unicode, int width) {
       return style.alarm(failed == 1 ? "One check failed." : failed + " checks failed.")
           + " Follow the suggestions and run `trainyard doctor` again.";
     }
+    if (report.checks().stream()
+        .anyMatch(
+            found ->
+                found.check().equals(DoctorFinding.MATHS) && found.status() != CheckStatus.OK)) {
+      return "It is not known whether this computer can train. Run `trainyard doctor` again.";
+    }
     String rest =
         warnings == 0
             ? ""

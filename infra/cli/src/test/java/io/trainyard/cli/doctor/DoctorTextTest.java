@@ -50,6 +50,8 @@ class DoctorTextTest {
 
     assertThat(text.end(report(GOOD))).isEqualTo("Ready to train. Try `trainyard train cnn`.");
     assertThat(text.end(report(SO_SO, GOOD))).startsWith("Ready to train, with one warning.");
+    assertThat(text.end(report(DoctorFinding.warning("Maths", "too slow", null))))
+        .startsWith("It is not known whether");
     assertThat(text.end(report(BAD, SO_SO))).startsWith("One check failed.");
     assertThat(report(SO_SO, BAD, GOOD).status()).isEqualTo(CheckStatus.FAILS);
   }

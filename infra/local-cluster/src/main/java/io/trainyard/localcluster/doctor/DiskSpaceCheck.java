@@ -21,7 +21,7 @@ final class DiskSpaceCheck {
 
   static DoctorFinding judge(long free, Path folder) {
     String found = ByteSize.text(free) + " free in " + folder;
-    String remedy = "du -sh " + ShellQuoting.quoted(folder) + "/*";
+    String remedy = Shell.HERE.showDiskUse(folder);
     if (free < MIN_FREE) {
       return DoctorFinding.fails(
           NAME, found + "; the cluster stores no new data below 2 GB", remedy);

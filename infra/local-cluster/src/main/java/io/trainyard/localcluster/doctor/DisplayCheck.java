@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
+import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
 import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.CurrentJava;
@@ -47,10 +48,12 @@ final class DisplayCheck {
             "-cp",
             classPath.text(),
             MAIN);
-    return judge(new TrialProcess(command, classPath.folder(), Map.of("DISPLAY", display)).run());
+    return judge(
+        new TrialProcess(command, classPath.folder(), Map.of("DISPLAY", display)).run(),
+        System.getProperty("os.name"));
   }
 
-  static DoctorFinding judge(Outcome trial) {
+  static DoctorFinding judge(Outcome trial, String system) {
     if (trial.succeeded()) {
       return DoctorFinding.ok(NAME, "The control center can open");
     }
@@ -65,9 +68,11 @@ final class DisplayCheck {
       return DoctorFinding.warning(
           NAME,
           "The control center needs " + library.get() + ", which is missing",
-          WindowLibraries.INSTALL);
+          InstallCommand.ofWindowLibraries());
     }
     return DoctorFinding.warning(
-        NAME, "The control center cannot open: " + trial.lastLine(), "export DISPLAY=:0");
+        NAME,
+        "The control center cannot open: " + trial.lastLine(),
+        system.startsWith("Linux") ? "export DISPLAY=:0" : null);
   }
 }

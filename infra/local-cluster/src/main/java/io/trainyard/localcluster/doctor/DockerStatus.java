@@ -53,8 +53,11 @@ enum DockerStatus {
   String remedy(String system) {
     return switch (this) {
       case READY -> "trainyard up --compose";
-      case MISSING -> "unset TRAINYARD_CLUSTER";
-      case FORBIDDEN -> "sudo usermod -aG docker $USER && newgrp docker";
+      case MISSING -> Shell.of(system).unset("TRAINYARD_CLUSTER");
+      case FORBIDDEN ->
+          system.startsWith("Linux")
+              ? "sudo usermod -aG docker $USER && newgrp docker"
+              : start(system);
       case STOPPED -> start(system);
     };
   }

@@ -3,6 +3,7 @@ package io.trainyard.localcluster.doctor;
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.InstallCommand;
+import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -116,17 +117,11 @@ public final class DoctorChecks {
     // open for unpacking, and the system does not run a file that is open for writing.
     DoctorFinding redis =
         supportsLocalCluster()
-            ? new RedisCheck(home, installation, variable("PATH")).examine(embedded)
+            ? new RedisCheck(home, installation, SearchPath.of(environment)).examine(embedded)
             : DoctorFinding.ok(RedisCheck.NAME, "Only a local cluster needs Redis");
     ExecutorService trials = Executors.newFixedThreadPool(2);
     try {
-      Future<DoctorFinding> maths =
-          trials.submit(
-              () ->
-                  runCheck(
-                      MathsLibraryCheck.NAME,
-                      new MathsLibraryCheck(new MathsCheckLaunchConfig(home, installation))
-                          ::examine));
+      Future<List<DoctorFinding>> libraries = trials.submit(() -> libraries(home, installation));
       Future<DoctorFinding> screen =
           trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
       Optional<LocalClusterStatus> cluster = cluster(home);
@@ -140,13 +135,22 @@ public final class DoctorChecks {
       report(runCheck(PHOTOS, DoctorChecks::photos));
       report(runCheck(SOUNDS, () -> sounds(ConverterProgram.SEARCH_PATH)));
       report(new MnistSourceCheck(variable(MnistSourceCheck.VARIABLE), home.mnist()).examine());
-      report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster)));
-      report(maths.get());
+      report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster, embedded)));
+      libraries.get().forEach(this::report);
       report(screen.get());
     } catch (ExecutionException e) {
       throw new IllegalStateException("a check of this computer failed", e);
     } finally {
       trials.shutdownNow();
+    }
+  }
+
+  private static List<DoctorFinding> libraries(TrainyardHome home, Installation installation) {
+    try {
+      return new MathsLibraryCheck(new MathsCheckLaunchConfig(home, installation)).examine();
+    } catch (IOException | LocalClusterException e) {
+      return List.of(
+          DoctorFinding.fails(MathsLibraryCheck.NAME, String.valueOf(e.getMessage()), null));
     }
   }
 
@@ -165,8 +169,15 @@ public final class DoctorChecks {
             InstallCommand.ofThisComputer());
   }
 
-  static DoctorFinding sounds(String searchPath) throws IOException {
-    return ConverterProgram.find(ConverterProgram.FOR_SOUNDS, searchPath).isEmpty()
+  static DoctorFinding sounds(String searchPath) {
+    List<ConverterProgram> programs =
+        ConverterProgram.find(ConverterProgram.FOR_SOUNDS, searchPath);
+    if (!programs.isEmpty() && !programs.get(0).is("ffmpeg")) {
+      return DoctorFinding.ok(
+          SOUNDS,
+          "macOS converts M4A; WebM, Opus and WMA need `" + InstallCommand.ofFfmpeg() + "`");
+    }
+    return programs.isEmpty()
         ? DoctorFinding.warning(
             SOUNDS, "M4A and Opus clips from phones need a converter", InstallCommand.ofFfmpeg())
         : DoctorFinding.ok(SOUNDS, "A converter for M4A and Opus is installed");
@@ -177,10 +188,11 @@ public final class DoctorChecks {
     return new PortsCheck(PortAvailability.ofThisMachine(), PortOwnerFinder::of, request);
   }
 
-  private DoctorFinding clusters(Optional<LocalClusterStatus> cluster) throws IOException {
+  private DoctorFinding clusters(Optional<LocalClusterStatus> cluster, boolean embedded)
+      throws IOException {
     String system = System.getProperty("os.name");
     return new SupportedClustersCheck(system, DockerStatus.ofThisComputer())
-        .examine(cluster, chosen == ClusterKind.COMPOSE);
+        .examine(cluster, embedded ? ClusterKind.EMBEDDED : chosen);
   }
 
   /** The running local cluster, if its supervisor answers. */
@@ -213,7 +225,7 @@ public final class DoctorChecks {
     try {
       return action.examine();
     } catch (IOException | LocalClusterException e) {
-      return new DoctorFinding(check, CheckStatus.FAILS, String.valueOf(e.getMessage()), null);
+      return DoctorFinding.fails(check, String.valueOf(e.getMessage()), null);
     }
   }
 }

@@ -17,6 +17,9 @@ public record DoctorFinding(
     @JsonProperty("verdict") CheckStatus status,
     String found,
     @Nullable String remedy) {
+  /** Unless this check is OK, nothing says that the computer can train. */
+  public static final String MATHS = "Maths";
+
   public static DoctorFinding ok(String check, String found) {
     return new DoctorFinding(check, CheckStatus.OK, found, null);
   }
@@ -25,7 +28,7 @@ public record DoctorFinding(
     return new DoctorFinding(check, CheckStatus.WARNING, found, remedy);
   }
 
-  public static DoctorFinding fails(String check, String found, String remedy) {
+  public static DoctorFinding fails(String check, String found, @Nullable String remedy) {
     return new DoctorFinding(check, CheckStatus.FAILS, found, remedy);
   }
 }

@@ -47,8 +47,8 @@ record DownloadsCheck(Map<String, String> environment, Optional<JavaDownload> ja
         NAME,
         found,
         found.contains("SSL_CERT_FILE")
-            ? "export SSL_CERT_FILE=/path/to/authority.pem"
-            : "export HTTPS_PROXY=http://user:password@proxy.example:8080");
+            ? Shell.HERE.set("SSL_CERT_FILE", "/path/to/authority.pem")
+            : Shell.HERE.set("HTTPS_PROXY", "http://user:password@proxy.example:8080"));
   }
 
   /** The addresses of each download; one of them must work. */

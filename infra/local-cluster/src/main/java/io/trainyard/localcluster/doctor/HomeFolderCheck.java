@@ -25,7 +25,8 @@ final class HomeFolderCheck {
   }
 
   static DoctorFinding unusable(String why) {
-    return DoctorFinding.fails(NAME, why, "export TRAINYARD_HOME=/a/folder/of/your/own");
+    return DoctorFinding.fails(
+        NAME, why, Shell.HERE.set("TRAINYARD_HOME", "/a/folder/of/your/own"));
   }
 
   DoctorFinding examine() throws IOException {
@@ -44,7 +45,7 @@ final class HomeFolderCheck {
         : DoctorFinding.warning(
             NAME,
             "Other users of this computer can read your access token",
-            "chmod 600 " + String.join(" ", open.stream().map(ShellQuoting::quoted).toList()));
+            "chmod 600 " + String.join(" ", open.stream().map(Shell.POSIX::quoted).toList()));
   }
 
   private boolean isPosix() {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Checks the Java version of this process, and the Java that runs the services. */
 final class JavaVersionCheck {
   static final String NAME = "Java";
-  private static final String REMEDY = "export JAVA_HOME=/path/to/jdk-17";
+  private static final String REMEDY = Shell.HERE.set("JAVA_HOME", "/path/to/jdk-17");
 
   private JavaVersionCheck() {}
 
@@ -35,11 +35,11 @@ final class JavaVersionCheck {
       return DoctorFinding.fails(
           NAME, java + " has no executable file " + program + " to start the services", REMEDY);
     }
-    if (services.isEmpty()) {
+    if (services.isEmpty() && Shell.HERE == Shell.POSIX) {
       return DoctorFinding.ok(
           NAME, java + ", " + program + "; a local cluster downloads Java 17 for Cassandra");
     }
-    Path other = services.get().executable();
+    Path other = services.map(JavaInstallation::executable).orElse(program);
     return DoctorFinding.ok(
         NAME, java + ", " + program + (other.equals(program) ? "" : "; the services use " + other));
   }

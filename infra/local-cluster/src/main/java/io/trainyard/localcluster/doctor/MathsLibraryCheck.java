@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Checks that the maths library loads and that the processor supports its instructions. A separate
- * process loads it, because an unsupported instruction ends the process.
+ * Checks that the native libraries load and that the processor supports their instructions. A
+ * separate process loads them, because an unsupported instruction ends the process.
  */
 final class MathsLibraryCheck {
-  static final String NAME = "Maths";
+  static final String NAME = DoctorFinding.MATHS;
+  private static final String TREES = "Trees";
+  private static final String ENCODERS = "Encoders";
 
   private static final int ABORTED = 128 + 6;
   private static final int ILLEGAL_INSTRUCTION = 128 + 4;
@@ -27,7 +29,7 @@ final class MathsLibraryCheck {
     this.launch = launch;
   }
 
-  DoctorFinding examine() throws IOException {
+  List<DoctorFinding> examine() throws IOException {
     Path scratch = Files.createTempDirectory(launch.home().folder(), "doctor");
     try {
       List<String> command = launch.command(scratch);
@@ -41,12 +43,39 @@ final class MathsLibraryCheck {
   /**
    * @param natives the folder with the unpacked library
    */
-  static DoctorFinding judge(Outcome trial, Path natives) throws IOException {
-    String last = trial.lastLine();
-    if (trial.succeeded()) {
-      return loaded(Json.tree(last.getBytes(StandardCharsets.UTF_8)));
+  static List<DoctorFinding> judge(Outcome trial, Path natives) throws IOException {
+    if (!trial.succeeded()) {
+      return List.of(failed(trial, natives));
     }
-    String remedy = "rm -r " + ShellQuoting.quoted(natives);
+    JsonNode report = Json.tree(trial.lastLine().getBytes(StandardCharsets.UTF_8));
+    return List.of(
+        loaded(report.path("maths")),
+        trees(report.path("trees")),
+        encoders(report.path("encoders")));
+  }
+
+  private static DoctorFinding trees(JsonNode failure) {
+    return failure.isMissingNode()
+        ? DoctorFinding.ok(TREES, "XGBoost loads")
+        : DoctorFinding.warning(
+            TREES,
+            "Tables get no trees, because XGBoost does not load: "
+                + failure.path("reason").asText(),
+            failure.path("remedy").textValue());
+  }
+
+  /** Photos, texts and sounds take an encoder by default, so their runs would fail. */
+  private static DoctorFinding encoders(JsonNode failure) {
+    return failure.isMissingNode()
+        ? DoctorFinding.ok(ENCODERS, "ONNX Runtime and the tokenizers load")
+        : DoctorFinding.fails(
+            ENCODERS,
+            "Photos, texts and sounds need encoders, but " + failure.path("reason").asText(),
+            failure.path("remedy").textValue());
+  }
+
+  private static DoctorFinding failed(Outcome trial, Path natives) {
+    String last = trial.lastLine();
     if (trial.exitCode() == Outcome.TIMED_OUT) {
       return DoctorFinding.warning(
           NAME,
@@ -54,7 +83,8 @@ final class MathsLibraryCheck {
           "trainyard doctor");
     }
     boolean died = trial.exitCode() == ABORTED || trial.exitCode() == ILLEGAL_INSTRUCTION;
-    if (died && trial.output().contains("SIGILL")) {
+    if ((died && trial.output().contains("SIGILL"))
+        || trial.output().contains("EXCEPTION_ILLEGAL_INSTRUCTION")) {
       return DoctorFinding.fails(
           NAME,
           "This processor lacks instructions that the maths library uses; train on the cluster of"
@@ -62,7 +92,9 @@ final class MathsLibraryCheck {
           "trainyard desktop");
     }
     return DoctorFinding.fails(
-        NAME, last.isEmpty() ? "The maths library does not load" : last, remedy);
+        NAME,
+        last.isEmpty() ? "The maths library does not load" : last,
+        Shell.HERE.delete(natives));
   }
 
   private static DoctorFinding loaded(JsonNode report) {

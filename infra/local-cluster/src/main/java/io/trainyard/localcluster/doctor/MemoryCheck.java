@@ -26,7 +26,7 @@ record MemoryCheck(long total, long available) {
   /** A supervisor, a master and a worker that trains. */
   private static final long EMBEDDED = 1_000_000_000L;
 
-  private static final String LARGEST_PROGRAMS = "ps -A -o rss,comm | sort -rn | head";
+  private static final String LARGEST_PROGRAMS = Shell.HERE.showLargestPrograms();
 
   static MemoryCheck ofThisComputer() throws IOException {
     ComputerMemory memory = ComputerMemory.now();
@@ -35,15 +35,11 @@ record MemoryCheck(long total, long available) {
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean embedded) {
     if (cluster.isPresent()) {
-      String used = ByteSize.text(cluster.get().totalMemory());
-      return DoctorFinding.ok(
-          NAME,
-          "The running "
-              + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster")
-              + " uses "
-              + used
-              + " of "
-              + ByteSize.text(total));
+      String running =
+          "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster");
+      long used = cluster.get().totalMemory(); // 0 if the system does not tell
+      String amount = used == 0 ? "part" : ByteSize.text(used);
+      return DoctorFinding.ok(NAME, running + " uses " + amount + " of " + ByteSize.text(total));
     }
     String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
     return embedded ? forEmbeddedMode(found) : forCluster(found);

@@ -39,7 +39,7 @@ final class MnistSourceCheck {
     return DoctorFinding.warning(
         NAME,
         VARIABLE + " names the folder " + folder + ", which lacks " + file.packed(),
-        "export " + VARIABLE + "=/folder/with/its/four/files");
+        Shell.HERE.set(VARIABLE, "/folder/with/its/four/files"));
   }
 
   private static Optional<MnistFileName> missingIn(Path folder) {

@@ -106,7 +106,7 @@ final class PortsCheck {
     return DoctorFinding.fails(
         NAME,
         port + " is in use, but TRAINYARD_PORTS requires it for " + service,
-        "unset TRAINYARD_PORTS");
+        Shell.HERE.unset("TRAINYARD_PORTS"));
   }
 
   /** {@code 5000 (python3, pid 4711)}. */

@@ -22,8 +22,11 @@ final class RedisCheck {
     } catch (LocalClusterException e) {
       String sentence = String.valueOf(e.getMessage()).replaceFirst(";.*|\\.$", "");
       return embedded
-          ? DoctorFinding.warning(
-              NAME, sentence + "; only a local cluster needs it", binary.installCommand())
+          ? DoctorFinding.ok(
+              NAME,
+              "The embedded mode needs none; a local cluster needs `"
+                  + binary.installCommand()
+                  + "`")
           : DoctorFinding.fails(NAME, sentence, binary.installCommand());
     }
   }

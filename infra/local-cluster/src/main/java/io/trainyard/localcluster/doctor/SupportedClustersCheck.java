@@ -3,7 +3,9 @@ package io.trainyard.localcluster.doctor;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.home.ClusterKind;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Checks which clusters can run here: the local, the full local, and the one in containers. */
 final class SupportedClustersCheck {
@@ -21,26 +23,30 @@ final class SupportedClustersCheck {
     this.dockerStatus = dockerStatus;
   }
 
-  DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean wantsCompose) {
-    return judge(cluster, wantsCompose, SystemRequirements.missingLoopbackAddress(Topology.full()));
+  DoctorFinding examine(Optional<LocalClusterStatus> cluster, @Nullable ClusterKind wanted) {
+    return judge(cluster, wanted, SystemRequirements.missingLoopbackAddress(Topology.full()));
   }
 
   /**
-   * @param wantsCompose whether the user has chosen the cluster in containers
+   * @param wanted null for the local cluster that the home has
    * @param missing a loopback address that the full local cluster needs and that does not exist
    */
   DoctorFinding judge(
-      Optional<LocalClusterStatus> cluster, boolean wantsCompose, Optional<String> missing) {
-    if (wantsCompose && dockerStatus != DockerStatus.READY) {
+      Optional<LocalClusterStatus> cluster,
+      @Nullable ClusterKind wanted,
+      Optional<String> missing) {
+    if (wanted == ClusterKind.COMPOSE && dockerStatus != DockerStatus.READY) {
       return DoctorFinding.fails(
           NAME,
           "You have chosen the cluster in containers, but " + dockerStatus.found(),
           dockerStatus.remedy(system));
     }
     if (!SystemRequirements.supportsLocalCluster(system)) {
-      return onlyContainers();
+      return onWindows(wanted);
     }
-    if (missing.isPresent()) {
+    // The embedded mode is no worse for what only a cluster needs.
+    boolean embedded = wanted == ClusterKind.EMBEDDED;
+    if (missing.isPresent() && !embedded) {
       return DoctorFinding.warning(
           NAME,
           "The local cluster can run here, but the full one needs the address " + missing.get(),
@@ -57,22 +63,23 @@ final class SupportedClustersCheck {
     return switch (dockerStatus) {
       case READY -> DoctorFinding.ok(NAME, now + ", and so can the cluster in containers");
       case MISSING -> DoctorFinding.ok(NAME, now + "; the cluster in containers needs Docker");
-      case STOPPED, FORBIDDEN ->
-          DoctorFinding.warning(
-              NAME,
-              now + ", but not the cluster in containers: " + dockerStatus.found(),
-              dockerStatus.remedy(system));
+      case STOPPED, FORBIDDEN -> {
+        String found = now + ", but not the cluster in containers: " + dockerStatus.found();
+        yield embedded
+            ? DoctorFinding.ok(NAME, found)
+            : DoctorFinding.warning(NAME, found, dockerStatus.remedy(system));
+      }
     };
   }
 
-  private DoctorFinding onlyContainers() {
-    boolean fixable =
-        dockerStatus == DockerStatus.STOPPED || dockerStatus == DockerStatus.FORBIDDEN;
-    return DoctorFinding.warning(
-        NAME,
-        "The local cluster cannot run on Windows; use the embedded mode, WSL 2, containers, or"
-            + " `trainyard join`"
-            + (fixable ? "; " + dockerStatus.found() : ""),
-        fixable ? dockerStatus.remedy(system) : "trainyard up --compose");
+  private static DoctorFinding onWindows(@Nullable ClusterKind wanted) {
+    return wanted == ClusterKind.BOX
+        ? DoctorFinding.fails(
+            NAME,
+            "You have chosen the local cluster, which cannot run on Windows",
+            "trainyard --cluster embedded start")
+        : DoctorFinding.ok(
+            NAME,
+            "Windows runs the embedded mode; a cluster needs WSL 2, containers, or `trainyard join`");
   }
 }

@@ -6,10 +6,6 @@ import java.util.regex.Pattern;
 
 /** The libraries of the system that the control center needs to open a window on Linux. */
 public final class WindowLibraries {
-  /** The command that installs them on Debian and Ubuntu. */
-  public static final String INSTALL =
-      "sudo apt-get install libgtk-3-0 libxtst6 libgl1 libxxf86vm1";
-
   private static final Pattern LIBRARY = Pattern.compile("(lib[\\w.+-]+\\.so[.\\d]*): cannot open");
 
   /** JavaFX does not say which library it has not found. */

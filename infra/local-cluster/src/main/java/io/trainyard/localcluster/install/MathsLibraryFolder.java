@@ -47,7 +47,7 @@ public record MathsLibraryFolder(Installation installation, Path userFolder) {
     }
   }
 
-  /** The library makes one folder for each jar, named like the jar with its version. */
+  /** The library makes one folder for each jar, named like it. The tokenizers have one, too. */
   private boolean fits(Path folder) {
     if (!Files.isDirectory(folder)) {
       return false;
@@ -56,7 +56,7 @@ public record MathsLibraryFolder(Installation installation, Path userFolder) {
     try (Stream<Path> parts = Files.list(folder)) {
       Optional<Path> foreign =
           parts
-              .filter(Files::isDirectory)
+              .filter(part -> Files.isDirectory(part) && part.toString().endsWith(".jar"))
               .filter(part -> !Files.exists(jars.resolve(part.getFileName())))
               .findAny();
       return foreign.isEmpty();

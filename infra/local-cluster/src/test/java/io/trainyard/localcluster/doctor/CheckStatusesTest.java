@@ -1,14 +1,18 @@
 package io.trainyard.localcluster.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,9 @@ class CheckStatusesTest {
     assertThat(without.status()).isEqualTo(CheckStatus.WARNING);
     assertThat(without.remedy()).containsIgnoringCase("ffmpeg");
 
+    assertThat(Files.createFile(folder.resolve("afconvert")).toFile().setExecutable(true)).isTrue();
+    assertThat(DoctorChecks.sounds(folder.toString()).found())
+        .contains("WebM", InstallCommand.ofFfmpeg());
     assertThat(Files.createFile(folder.resolve("ffmpeg")).toFile().setExecutable(true)).isTrue();
     assertThat(DoctorChecks.sounds(folder.toString()).status()).isEqualTo(CheckStatus.OK);
   }
@@ -106,25 +113,28 @@ class CheckStatusesTest {
 
     assertThat(check.examine(false))
         .isEqualTo(DoctorFinding.fails("Redis", "Redis does not start on this machine", command));
-    assertThat(check.examine(true).status()).isEqualTo(CheckStatus.WARNING);
+    assertThat(check.examine(true).status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
   void distinguishesAnUnsupportedProcessorFromAMissingLibrary() throws Exception {
-    String report = "INFO loading\n{\"blasCore\":\"SkylakeX\",\"simd\":true}\n";
+    String report = "INFO loading\n{\"maths\":{\"blasCore\":\"SkylakeX\",\"simd\":true}}\n";
     String crash = "# A fatal error\n#  SIGILL (0x4) at pc=0x00007f\n";
 
-    assertThat(MathsLibraryCheck.judge(new Outcome(0, report), SOMEWHERE))
+    assertThat(MathsLibraryCheck.judge(new Outcome(0, report), SOMEWHERE).get(0))
         .isEqualTo(
             DoctorFinding.ok(
                 "Maths",
                 "The maths library loads with OpenBLAS for SkylakeX, and Java's vectors are fast"));
-    assertThat(MathsLibraryCheck.judge(new Outcome(134, crash), SOMEWHERE).found())
+    assertThat(MathsLibraryCheck.judge(new Outcome(134, crash), SOMEWHERE).get(0).found())
         .startsWith("This processor lacks instructions");
-    assertThat(MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE))
+    assertThat(
+            MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE)
+                .get(0))
         .isEqualTo(
             DoctorFinding.fails("Maths", "libfoo.so is missing", "rm -r '/home/ada/my folder'"));
-    assertThat(MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).status())
+    assertThat(
+            MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).get(0).status())
         .isEqualTo(CheckStatus.WARNING);
   }
 
@@ -133,16 +143,16 @@ class CheckStatusesTest {
     String library = "java.lang.UnsatisfiedLinkError: libgtk-3.so.0: cannot open shared object\n";
 
     assertThat(DisplayCheck.none().status()).isEqualTo(CheckStatus.WARNING);
-    assertThat(DisplayCheck.judge(new Outcome(0, "")).status()).isEqualTo(CheckStatus.OK);
-    assertThat(DisplayCheck.judge(new Outcome(1, library)))
+    assertThat(DisplayCheck.judge(new Outcome(0, ""), "Linux").status()).isEqualTo(CheckStatus.OK);
+    assertThat(DisplayCheck.judge(new Outcome(1, library), "Linux"))
         .extracting(DoctorFinding::status, DoctorFinding::found)
         .containsExactly(
             CheckStatus.WARNING, "The control center needs libgtk-3.so.0, which is missing");
-    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to load glass GTK library.\n")))
+    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to load glass GTK library.\n"), "Linux"))
         .extracting(DoctorFinding::found, DoctorFinding::remedy)
         .containsExactly(
-            "The control center needs GTK 3, which is missing", WindowLibraries.INSTALL);
-    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to open DISPLAY\n")).found())
+            "The control center needs GTK 3, which is missing", InstallCommand.ofWindowLibraries());
+    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to open DISPLAY\n"), "Linux").found())
         .isEqualTo("The control center cannot open: Unable to open DISPLAY");
   }
 
@@ -152,22 +162,22 @@ class CheckStatusesTest {
 
     assertThat(
             new SupportedClustersCheck("Linux", DockerStatus.MISSING)
-                .judge(Optional.empty(), false, Optional.empty()))
+                .judge(Optional.empty(), null, Optional.empty()))
         .extracting(DoctorFinding::status)
         .isEqualTo(CheckStatus.OK);
     assertThat(
             new SupportedClustersCheck("Mac OS X", DockerStatus.READY)
-                .judge(Optional.empty(), false, missing)
+                .judge(Optional.empty(), null, missing)
                 .remedy())
         .isEqualTo("sudo ifconfig lo0 alias 127.0.0.2 up");
     assertThat(
             new SupportedClustersCheck("Windows 11", DockerStatus.READY)
-                .judge(Optional.empty(), false, missing))
+                .judge(Optional.empty(), ClusterKind.BOX, missing))
         .extracting(DoctorFinding::status, DoctorFinding::remedy)
-        .containsExactly(CheckStatus.WARNING, "trainyard up --compose");
+        .containsExactly(CheckStatus.FAILS, "trainyard --cluster embedded start");
     assertThat(
             new SupportedClustersCheck("Linux", DockerStatus.MISSING)
-                .judge(Optional.empty(), true, Optional.empty())
+                .judge(Optional.empty(), ClusterKind.COMPOSE, Optional.empty())
                 .status())
         .isEqualTo(CheckStatus.FAILS);
   }
@@ -193,9 +203,48 @@ class CheckStatusesTest {
     assertThat(clusters(stopped, true).status()).isEqualTo(CheckStatus.FAILS);
   }
 
+  @Test
+  void theEmbeddedModeGetsNoAdviceThatOnlyAClusterNeeds() {
+    for (String system : List.of("Linux", "Mac OS X", "Windows 11")) {
+      assertThat(
+              new SupportedClustersCheck(system, DockerStatus.STOPPED)
+                  .judge(Optional.empty(), ClusterKind.EMBEDDED, Optional.of("127.0.0.2")))
+          .extracting(DoctorFinding::status, DoctorFinding::remedy)
+          .containsExactly(CheckStatus.OK, null);
+    }
+  }
+
+  @Test
+  void warnsWithoutTreesAndFailsWithoutEncoders() throws IOException {
+    String report =
+        "{'maths':{},'trees':{'reason':'a','remedy':'brew install libomp'},'encoders':{'reason':'b'}}";
+
+    assertThat(MathsLibraryCheck.judge(new Outcome(0, report.replace('\'', '"')), SOMEWHERE))
+        .extracting(DoctorFinding::check, DoctorFinding::status, DoctorFinding::remedy)
+        .containsExactly(
+            tuple("Maths", CheckStatus.OK, null),
+            tuple("Trees", CheckStatus.WARNING, "brew install libomp"),
+            tuple("Encoders", CheckStatus.FAILS, null));
+  }
+
+  @Test
+  void adviceFitsTheShellOfTheSystem() {
+    Shell windows = Shell.of("Windows 11");
+
+    assertThat(windows.set("HOME", "/a/folder")).isEqualTo("$env:HOME = 'C:\\a\\folder'");
+    assertThat(windows.set("PROXY", "http://a")).isEqualTo("$env:PROXY = 'http://a'");
+    assertThat(windows.delete(Path.of("O'Neil"))).isEqualTo("Remove-Item -Recurse 'O''Neil'");
+    assertThat(Shell.of("Mac OS X").set("HOME", "/a/folder")).isEqualTo("export HOME=/a/folder");
+    assertThat(DockerStatus.MISSING.remedy("Windows 11"))
+        .isEqualTo("Remove-Item Env:TRAINYARD_CLUSTER");
+    assertThat(DockerStatus.FORBIDDEN.remedy("Mac OS X")).isEqualTo("open -a Docker");
+    assertThat(DisplayCheck.judge(new Outcome(1, "no"), "Windows 11").remedy()).isNull();
+    assertThat(DisplayCheck.judge(new Outcome(1, "no"), "Mac OS X").remedy()).isNull();
+  }
+
   private static DoctorFinding clusters(Outcome info, boolean wantsCompose) {
     return new SupportedClustersCheck("Linux", DockerStatus.judge(info))
-        .judge(Optional.empty(), wantsCompose, Optional.empty());
+        .judge(Optional.empty(), wantsCompose ? ClusterKind.COMPOSE : null, Optional.empty());
   }
 
   private static DoctorFinding memory(long total, long available) {

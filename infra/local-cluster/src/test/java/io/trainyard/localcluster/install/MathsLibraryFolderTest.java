@@ -23,6 +23,7 @@ class MathsLibraryFolderTest {
     assertThat(new MathsLibraryFolder(installation, own).folder())
         .isEqualTo(folder.resolve("lib/natives"));
     assertThat(folder.resolve("unpacked")).doesNotExist();
+    Files.createDirectories(folder.resolve("lib/natives/tokenizers"));
     assertThat(MathsLibraryFolder.isPackagedIn(installation)).isTrue();
   }
 

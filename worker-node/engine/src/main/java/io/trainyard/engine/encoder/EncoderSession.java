@@ -9,6 +9,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.natives.LoadFailure;
+import io.trainyard.engine.natives.VisualCppRuntime;
 import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
@@ -66,11 +68,13 @@ final class EncoderSession implements AutoCloseable {
     }
   }
 
-  private static OrtEnvironment runtime() {
+  static OrtEnvironment runtime() {
     try {
+      VisualCppRuntime.load();
       return OrtEnvironment.getEnvironment(OrtLoggingLevel.ORT_LOGGING_LEVEL_ERROR);
     } catch (LinkageError e) {
-      throw new EncoderUnavailableException("ONNX Runtime", e);
+      Path java = Path.of(System.getProperty("java.home"));
+      throw new EncoderUnavailableException("ONNX Runtime", LoadFailure.ofOnnxRuntime(e, java), e);
     }
   }
 

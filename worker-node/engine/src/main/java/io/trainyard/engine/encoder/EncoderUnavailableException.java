@@ -2,24 +2,37 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.natives.LoadFailure;
+import java.util.Optional;
 
 /** A native library of the encoders cannot be loaded, so this process cannot use them. */
 public final class EncoderUnavailableException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
-  EncoderUnavailableException(String library, Throwable cause) {
+  private final transient LoadFailure failure;
+
+  EncoderUnavailableException(String library, LoadFailure failure, Throwable cause) {
     super(
         ErrorCode.INTERNAL,
-        ("Pretrained encoders need %s, which cannot be loaded on %s %s (%s); check that the folder"
-                + " to which it is unpacked is writable and allows execution, or train with"
-                + " --encoder none.")
+        "Pretrained encoders need %s, which cannot be loaded on %s %s: %s. Or train with --encoder none."
             .formatted(
-                library, System.getProperty("os.name"), System.getProperty("os.arch"), why(cause)),
+                library,
+                System.getProperty("os.name"),
+                System.getProperty("os.arch"),
+                failure.text()),
         cause);
+    this.failure =
+        new LoadFailure(library + " does not load: " + failure.reason(), failure.remedy());
   }
 
-  private static String why(Throwable error) {
-    Throwable cause = error.getCause();
-    return cause == null ? String.valueOf(error.getMessage()) : why(cause);
+  /** Loads the libraries of the encoders; empty if that succeeds. */
+  public static Optional<LoadFailure> tryLibraries() {
+    try {
+      var unused = EncoderSession.runtime();
+      Tokenizer.loadLibrary();
+      return Optional.empty();
+    } catch (EncoderUnavailableException e) {
+      return Optional.of(e.failure);
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.engine.encoder;
 
 import ai.djl.huggingface.tokenizers.jni.LibUtils;
 import ai.djl.huggingface.tokenizers.jni.TokenizersLibrary;
+import io.trainyard.engine.natives.LoadFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class Tokenizer implements AutoCloseable {
     LIBRARY.setTruncation(handle, maxTokens, "LONGEST_FIRST", 0);
   }
 
-  private static void loadLibrary() {
+  static void loadLibrary() {
     // On a computer with a graphics card, DJL would download another build.
     System.setProperty("ai.djl.offline", "true");
     System.setProperty("TOKENIZERS_FLAVOR", "cpu");
@@ -39,7 +40,7 @@ final class Tokenizer implements AutoCloseable {
     try {
       LibUtils.checkStatus();
     } catch (LinkageError | ai.djl.engine.EngineException e) {
-      throw new EncoderUnavailableException("the library for tokenizers", e);
+      throw new EncoderUnavailableException("the library for tokenizers", LoadFailure.of(e), e);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.trainyard.engine.trees;
 
+import io.trainyard.engine.natives.LoadFailure;
+import io.trainyard.engine.natives.VisualCppRuntime;
 import java.util.Map;
 import java.util.Optional;
 import ml.dmlc.xgboost4j.java.XGBoostJNI;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * because its class Booster needs Kryo and Hadoop. For one thread.
  */
 public final class XgBoost implements AutoCloseable {
-  private static final @Nullable String FAILURE = load();
+  private static final @Nullable LoadFailure FAILURE = load();
 
   private final long[] matrix = new long[1];
 
@@ -20,16 +22,17 @@ public final class XgBoost implements AutoCloseable {
   }
 
   /** Why the native library cannot be loaded; empty if it is. */
-  public static Optional<String> whyUnavailable() {
+  public static Optional<LoadFailure> whyUnavailable() {
     return Optional.ofNullable(FAILURE);
   }
 
-  private static @Nullable String load() {
+  private static @Nullable LoadFailure load() {
     try {
+      VisualCppRuntime.load();
       XGBoostJNI.XGBGetLastError();
       return null;
     } catch (LinkageError e) {
-      return String.valueOf(e.getCause() == null ? e : e.getCause());
+      return LoadFailure.of(e);
     }
   }
 

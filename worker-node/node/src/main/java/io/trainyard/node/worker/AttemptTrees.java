@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.engine.natives.LoadFailure;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TreeBlend;
@@ -45,9 +46,10 @@ final class AttemptTrees implements JobOwner.Listener {
     if (!job.hyperparameters().trees()) {
       return;
     }
-    Optional<String> obstacle = XgBoost.whyUnavailable();
+    Optional<LoadFailure> obstacle = XgBoost.whyUnavailable();
     if (obstacle.isPresent()) {
-      reporter.warn("the network stays without trees: XGBoost cannot be loaded: " + obstacle.get());
+      reporter.warn(
+          "the network stays without trees: XGBoost cannot be loaded: " + obstacle.get().text());
       return;
     }
     reporter.info("grows boosted trees and a random forest");

@@ -1,0 +1,61 @@
+package io.trainyard.engine.natives;
+
+import io.trainyard.contract.internal.converter.InstallCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a native library does not load.
+ *
+ * @param reason a clause without a full stop
+ * @param remedy a command that helps, if one is known
+ */
+public record LoadFailure(String reason, @Nullable String remedy) {
+  /** The JVM's own words on Windows, in every language. */
+  private static final String DLL_MISSING = "Can't find dependent libraries";
+
+  private static final LoadFailure NO_REDISTRIBUTABLE =
+      new LoadFailure(
+          "Microsoft's Visual C++ runtime is missing or too old",
+          "winget install Microsoft.VCRedist.2015+.x64");
+
+  public static LoadFailure of(Throwable error) {
+    Throwable cause = error.getCause();
+    if (cause != null) {
+      return of(cause);
+    }
+    String message = String.valueOf(error.getMessage()).strip().replaceAll("\\s+", " ");
+    if (message.contains(DLL_MISSING)) {
+      return NO_REDISTRIBUTABLE;
+    } else if (message.matches(".*\\blibg?omp\\b.*")) {
+      return new LoadFailure("OpenMP is missing", InstallCommand.ofOpenMp());
+    }
+    return new LoadFailure(
+        message + "; the folder to which it is unpacked must be writable and allow execution",
+        null);
+  }
+
+  /**
+   * Java's launcher loads the C++ runtime of its own folder, so installing a newer one is no help.
+   */
+  public static LoadFailure ofOnnxRuntime(Throwable error, Path javaHome) {
+    if (of(error).reason.contains("onnxruntime.dll")
+        && !Files.exists(javaHome.resolve("bin/msvcp140.dll"))) {
+      return NO_REDISTRIBUTABLE;
+    }
+    Optional<String> old = VisualCppRuntime.outdatedVersionIn(javaHome.resolve("bin"));
+    return old.isEmpty()
+        ? of(error)
+        : new LoadFailure(
+            "the Java in %s brings msvcp140.dll %s, but 14.40 or later is needed; set JAVA_HOME to a newer JDK"
+                .formatted(javaHome, old.get()),
+            "winget install EclipseAdoptium.Temurin.17.JDK");
+  }
+
+  /** The reason and the remedy, without a full stop. */
+  public String text() {
+    return remedy == null ? reason : reason + " (to install it: " + remedy + ")";
+  }
+}
