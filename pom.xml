@@ -74,6 +74,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <log4j.version>2.25.4</log4j.version>
+    <!-- The one that DJL's tokenizers bring. -->
+    <jna.version>5.14.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <failsafe.version>3.3.2</failsafe.version>
     <imageio-webp.version>3.15.0</imageio-webp.version>

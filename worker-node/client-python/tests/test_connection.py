@@ -74,6 +74,18 @@ def test_without_the_command_it_says_how_to_start(monkeypatch, tmp_path):
         trainyard.connect()
 
 
+def test_windows_finds_the_script_on_the_path_or_in_the_package(monkeypatch, tmp_path):
+    monkeypatch.setattr(local, "_is_windows", lambda: True)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"))
+    monkeypatch.setenv("LOCALAPPDATA", str(tmp_path))
+    for folder in (tmp_path / "Programs/Trainyard/app/bin", tmp_path / "bin"):
+        folder.mkdir(parents=True)
+        (folder / "trainyard").touch(0o755)
+        (folder / "trainyard.cmd").touch()
+
+        assert local._command() == str(folder / "trainyard.cmd")
+
+
 def test_a_new_home_starts_the_embedded_mode(command, monkeypatch, tmp_path):
     monkeypatch.setenv("TRAINYARD_HOME", str(tmp_path))
     monkeypatch.setenv("TRAINYARD_PORTS", "any")

@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -11,6 +12,7 @@ from .errors import TrainyardError
 
 _FORMAT = 1
 _LISTENING = "0A"
+_NO_WINDOW = 0x08000000
 
 
 def find() -> tuple[str, Path]:
@@ -32,7 +34,9 @@ def start() -> bool:
     if command is None:
         return False
     ended = subprocess.run(
-        [command, "start"],
+        # cmd.exe would split a path at "&", which Python does not quote.
+        f'"{command}" start' if _is_windows() else [command, "start"],
+        creationflags=_NO_WINDOW if _is_windows() else 0,
         stdin=subprocess.DEVNULL,
         capture_output=True,
         encoding="utf-8",
@@ -54,10 +58,22 @@ def runs_other_mode() -> bool:
 
 
 def _command() -> str | None:
-    """The one on the PATH, else the built one of the sources that hold this package."""
+    """The one on the PATH, else the installed one, else that of the sources of this package."""
     built = Path("infra/distribution/target/trainyard/bin")
     sources = [str(folder / built) for folder in Path(__file__).parents[4:5]]
-    return shutil.which("trainyard", path=os.pathsep.join([*os.get_exec_path(), *sources]))
+    if not _is_windows():
+        return shutil.which("trainyard", path=os.pathsep.join([*os.get_exec_path(), *sources]))
+    # A notebook that was started before the installation has the old PATH.
+    local = os.environ.get("LOCALAPPDATA")
+    installed = [f"{local}/Programs/Trainyard/app/bin"] if local else []
+    # Not shutil.which, which prefers the working folder there.
+    folders = [*filter(None, os.get_exec_path()), *installed, *sources]
+    scripts = (Path(folder.strip('"'), "trainyard.cmd") for folder in folders)
+    return next((str(script) for script in scripts if os.path.isfile(script)), None)
+
+
+def _is_windows() -> bool:
+    return sys.platform == "win32"
 
 
 def _kind() -> str:
@@ -80,6 +96,8 @@ def _folder() -> Path:
 
 def check_owner(address: str, token_file: Path, sockets: Path = Path("/proc/net")) -> None:
     """Keeps the token from another user who has taken the master's port. Only Linux tells."""
+    if _is_windows():
+        return
     port = urlsplit(address).port
     tables = [table for table in (sockets / "tcp", sockets / "tcp6") if os.access(table, os.R_OK)]
     rows = [line.split() for table in tables for line in table.read_text().splitlines()[1:]]

@@ -6,6 +6,7 @@ import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
 import io.trainyard.localcluster.doctor.WindowLibraries;
+import io.trainyard.localcluster.windows.WideArguments;
 import java.nio.file.Path;
 import java.util.logging.Logger;
 import javafx.application.Application;
@@ -23,7 +24,7 @@ public final class DesktopMain {
   public static void main(String[] args) {
     Downloader.allowProxyPasswords();
     if (args.length == 2 && args[0].equals("--screenshots")) {
-      Screenshots.request(Path.of(args[1]));
+      Screenshots.request(Path.of(WideArguments.of(DesktopMain.class, args)[1]));
     }
     if (args.length == 1 && args[0].equals("--rehearse")) {
       StartupRehearsal.request();

@@ -12,6 +12,7 @@ import io.trainyard.localcluster.install.Installation.Program;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class ComposeControl {
             .start();
     up.getOutputStream().close();
     List<String> lines = new ArrayList<>();
-    try (BufferedReader output = up.inputReader()) {
+    try (BufferedReader output = up.inputReader(StandardCharsets.UTF_8)) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         if (!line.isBlank()) {
           lines.add(line.strip());

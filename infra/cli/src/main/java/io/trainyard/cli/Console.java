@@ -1,13 +1,17 @@
 package io.trainyard.cli;
 
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.windows.WindowsConsole;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The environment variables and the standard streams of a command.
@@ -27,11 +31,27 @@ public record Console(
     Charset charset =
         System.console() == null ? StandardCharsets.UTF_8 : System.console().charset();
     return new Console(
-        System.getenv(),
-        new PrintWriter(System.out, true, charset),
-        new PrintWriter(System.err, true, charset),
+        SystemRequirements.isWindows() ? environmentOnWindows() : System.getenv(),
+        writerTo(WindowsConsole.OUTPUT, System.out, charset),
+        writerTo(WindowsConsole.ERROR, System.err, charset),
         new BufferedReader(new InputStreamReader(System.in, charset)),
         System.console() != null);
+  }
+
+  private static PrintWriter writerTo(int number, PrintStream stream, Charset charset) {
+    return WindowsConsole.of(number)
+        .map(console -> new PrintWriter(console, true))
+        .orElseGet(() -> new PrintWriter(stream, true, charset));
+  }
+
+  /** There, names such as "Path" have any case, and no variable describes the terminal. */
+  private static Map<String, String> environmentOnWindows() {
+    Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    variables.putAll(System.getenv());
+    WindowsConsole.of(WindowsConsole.OUTPUT)
+        .filter(WindowsConsole::enableEscapeSequences)
+        .ifPresent(console -> variables.putIfAbsent("TERM", "xterm"));
+    return variables;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Distribution;
 import io.trainyard.localcluster.install.Installation.Program;
+import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,11 @@ public final class DesktopCommand implements Callable<Integer> {
     flags.addAll(
         new ClassDataSharing(installation, console.home().classArchives())
             .flags(JvmKind.DESKTOP, true));
+    // JavaFX unpacks its libraries there.
+    Path cache = Path.of(System.getProperty("user.home"), ".openjfx", "cache");
+    if (!NativeFolder.insteadOf(cache).equals(cache)) {
+      flags.add("-Djavafx.cachedir=" + NativeFolder.insteadOf(cache));
+    }
     List<String> command = command(classPath, flags);
     command.addAll(List.of(arguments));
     ProcessBuilder window =

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
@@ -65,8 +66,9 @@ public final class LocalClusterAccess implements ClusterAccess {
     HomeMode mode = HomeMode.of(home);
     Topology topology = mode.topology();
     if (topology.isEmbedded()) {
-      return "The local cluster is not running; `trainyard start` starts the embedded mode, and"
-          + " `trainyard up` a cluster.";
+      return "The local cluster is not running; `trainyard start` starts the embedded mode"
+          + SystemRequirements.ifClustersRun(", and `trainyard up` a cluster")
+          + ".";
     }
     return "The local cluster is not running; start it with `trainyard up%s`."
         .formatted(topology.equals(Topology.full()) ? " --full" : "");

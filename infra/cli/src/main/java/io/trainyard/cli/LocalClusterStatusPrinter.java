@@ -52,19 +52,25 @@ final class LocalClusterStatusPrinter {
   }
 
   private static String headline(LocalClusterStatus status, String state) {
-    String memory = memoryText(status.totalMemory());
+    // macOS does not tell.
+    String memory =
+        status.totalMemory() == 0 ? "" : memoryText(status.totalMemory()) + " of memory";
     Optional<MoveProgress> move = status.move();
     if (move.isPresent()) {
       return "The data is moving to %s: %s."
           .formatted(name(status.isEmbedded()), StartProgressPrinter.text(move.get()));
     } else if (status.isEmbedded()) {
-      return "The embedded mode is %s: %s of memory.".formatted(state, memory);
+      return sentence("The embedded mode is " + state, memory);
     } else if (status.topology().equals(Topology.joined(0).name())) {
-      return "The workers for the other computer's cluster are %s: %s of memory."
-          .formatted(state, memory);
+      return sentence("The workers for the other computer's cluster are " + state, memory);
     }
-    return "The %s local cluster is %s: %s, %s of memory."
-        .formatted(status.topology(), state, copiesText(status), memory);
+    return sentence(
+        "The %s local cluster is %s".formatted(status.topology(), state),
+        copiesText(status) + (memory.isEmpty() ? "" : ", " + memory));
+  }
+
+  private static String sentence(String start, String facts) {
+    return start + (facts.isEmpty() ? "" : ": " + facts) + ".";
   }
 
   /** A mode, for the middle of a sentence. */

@@ -4,6 +4,7 @@ import io.trainyard.cli.doctor.DoctorCommand;
 import io.trainyard.cli.worker.WorkerCommand;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.localcluster.home.ClusterKind;
+import io.trainyard.localcluster.windows.WideArguments;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
@@ -38,14 +39,26 @@ public final class Main implements Callable<Integer> {
     cluster.choose(kind);
   }
 
-  public static void main(String[] args) {
+  public static void main(String[] given) {
+    String[] args = WideArguments.of(Main.class, given);
     Downloader.allowProxyPasswords();
     Console console = Console.ofThisProcess();
     boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
     System.exit(
         windowOnly && DesktopCommand.canOpen(console)
             ? openWindow(console)
-            : commandLine(console).execute(args));
+            : execute(console, args));
+  }
+
+  private static int execute(Console console, String[] args) {
+    FilePatterns patterns =
+        new FilePatterns(() -> commandLine(console), FilePatterns::isInvalidPath);
+    try {
+      return commandLine(console).execute(patterns.expand(args));
+    } catch (UsageException e) {
+      console.errorWriter().println(e.getMessage());
+      return CommandLine.ExitCode.USAGE;
+    }
   }
 
   /** Leaves out picocli, which needs half a second to read the annotations of all commands. */

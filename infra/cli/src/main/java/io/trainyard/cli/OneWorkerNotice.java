@@ -1,5 +1,6 @@
 package io.trainyard.cli;
 
+import io.trainyard.localcluster.SystemRequirements;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,9 @@ public final class OneWorkerNotice {
   public static Optional<String> of(@Nullable Integer workers, ClusterAccess cluster) {
     return workers != null && workers > 1 && cluster.runsEmbedded()
         ? Optional.of(
-            "In the embedded mode, one worker trains on all cores; `trainyard up` starts a cluster"
-                + " with several.")
+            "In the embedded mode, one worker trains on all cores"
+                + SystemRequirements.ifClustersRun("; `trainyard up` starts a cluster with several")
+                + ".")
         : Optional.empty();
   }
 }

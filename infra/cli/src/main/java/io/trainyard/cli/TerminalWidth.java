@@ -1,8 +1,10 @@
 package io.trainyard.cli;
 
+import io.trainyard.localcluster.windows.WindowsConsole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -27,6 +29,10 @@ final class TerminalWidth implements IntSupplier {
   }
 
   private static int measure() {
+    Optional<WindowsConsole> windows = WindowsConsole.of(WindowsConsole.OUTPUT);
+    if (windows.isPresent()) {
+      return usable(windows.get().columns());
+    }
     try {
       Process stty =
           new ProcessBuilder("stty", "size")
@@ -37,7 +43,7 @@ final class TerminalWidth implements IntSupplier {
         return columns(new String(answer.readAllBytes(), StandardCharsets.US_ASCII));
       }
     } catch (IOException e) {
-      // There is no stty, for example on Windows.
+      // There is no stty.
       return DEFAULT_COLUMNS;
     }
   }
@@ -48,7 +54,10 @@ final class TerminalWidth implements IntSupplier {
     if (fields.length != 2 || !fields[1].matches("[0-9]{1,5}")) {
       return DEFAULT_COLUMNS;
     }
-    int columns = Integer.parseInt(fields[1]);
+    return usable(Integer.parseInt(fields[1]));
+  }
+
+  private static int usable(int columns) {
     return columns == 0 ? DEFAULT_COLUMNS : Math.max(MIN_COLUMNS, columns);
   }
 }

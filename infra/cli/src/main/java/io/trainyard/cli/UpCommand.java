@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
@@ -112,7 +113,11 @@ public final class UpCommand implements Callable<Integer> {
     if (workers != null && workers < 1 && !servicesOnly) {
       throw new LocalClusterException("--workers must be at least 1.");
     }
-    if (isEmbedded()) {
+    if (SystemRequirements.isWindows() && (full || servicesOnly || share)) {
+      // The start refuses it, and says which computers can.
+      return Topology.standard();
+    }
+    if (isEmbedded() || (cluster.kind() == null && hasOnlyEmbeddedMode())) {
       if (full || servicesOnly || share) {
         throw new UsageException(
             "--full, --share and --services-only need a cluster, but you have chosen the embedded"
@@ -125,6 +130,10 @@ public final class UpCommand implements Callable<Integer> {
       return chosen.withoutNodes();
     }
     return workers == null ? chosen : chosen.withWorkers(workers);
+  }
+
+  private boolean hasOnlyEmbeddedMode() {
+    return SystemRequirements.isWindows() && !Files.exists(console.home().joinedClusterFile());
   }
 
   private boolean isEmbedded() {

@@ -18,8 +18,12 @@ public record ComputerMemory(long total, long available) {
   private static final Path MEMORY = Path.of("/proc/meminfo");
 
   public static ComputerMemory now() throws IOException {
-    long total =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    long total = system.getTotalMemorySize();
+    if (SystemRequirements.isWindows()) {
+      // Only there does the free memory include the cache of files.
+      return new ComputerMemory(total, system.getFreeMemorySize());
+    }
     return new ComputerMemory(total, Math.min(total, reportedAvailable().orElse(total)));
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.localcluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -153,7 +154,7 @@ public final class DataMove {
       process.waitFor();
     } finally {
       process.destroyForcibly().waitFor();
-      Files.deleteIfExists(embedded.startedProcessesFile());
+      PatientFiles.delete(embedded.startedProcessesFile());
     }
     checkNotCancelled();
     if (process.exitValue() != 0) {

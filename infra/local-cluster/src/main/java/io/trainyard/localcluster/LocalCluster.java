@@ -1,5 +1,6 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -194,8 +195,8 @@ public final class LocalCluster implements AutoCloseable {
     try {
       supervisorThread.close();
       LocalClusterConfig config = workers.config();
-      Files.deleteIfExists(config.home().clusterFile());
-      Files.deleteIfExists(config.folder().startedProcessesFile());
+      PatientFiles.delete(config.home().clusterFile());
+      PatientFiles.delete(config.folder().startedProcessesFile());
       FileTree.delete(config.folder().scratch());
       if (isFirstStart && masterNeverServed()) {
         // Otherwise the empty folder would decide the mode of the home.
@@ -229,7 +230,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       HomeLock cluster = HomeLock.acquire(home.clusterLock());
       try {
-        Files.deleteIfExists(home.supervisorFile());
+        PatientFiles.delete(home.supervisorFile());
         return recover(home);
       } finally {
         cluster.close();
@@ -241,7 +242,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Ends what a crash has left, and completes or discards a move. Needs the home's lock. */
   static int recover(TrainyardHome home) throws IOException, InterruptedException {
-    Files.deleteIfExists(home.clusterFile());
+    PatientFiles.delete(home.clusterFile());
     int ended = terminateOrphans(home);
     MoveCommit.recover(home);
     return ended;
@@ -258,7 +259,7 @@ public final class LocalCluster implements AutoCloseable {
         ended +=
             new OrphanProcessCleanup(ORPHAN_TIMEOUT)
                 .terminate(StartedProcessesFile.read(folder.startedProcessesFile()));
-        Files.deleteIfExists(folder.startedProcessesFile());
+        PatientFiles.delete(folder.startedProcessesFile());
         FileTree.delete(folder.scratch());
       }
     }

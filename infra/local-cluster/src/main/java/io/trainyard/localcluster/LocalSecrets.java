@@ -1,5 +1,6 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -18,7 +19,7 @@ public record LocalSecrets(TrainyardHome home) {
   /** Forgets the invitations and the computers that have joined. */
   public void endSharing() throws IOException {
     for (LocalClusterFolder folder : folders()) {
-      Files.deleteIfExists(folder.sharedClusterFile());
+      PatientFiles.delete(folder.sharedClusterFile());
     }
   }
 
@@ -36,7 +37,7 @@ public record LocalSecrets(TrainyardHome home) {
         ClusterCertificate.delete(folder);
         folder.deletePassword();
       }
-      Files.deleteIfExists(home.tokenFile());
+      PatientFiles.delete(home.tokenFile());
       var unused = home.token();
     }
   }

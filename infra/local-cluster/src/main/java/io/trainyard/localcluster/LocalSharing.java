@@ -1,5 +1,6 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class LocalSharing {
   public synchronized void close() throws IOException {
     checkOwnCluster();
     // First, so that a gateway that still runs admits nobody.
-    Files.deleteIfExists(services.config().folder().sharedClusterFile());
+    PatientFiles.delete(services.config().folder().sharedClusterFile());
     if (!services.config().endpoints().servicesOf(ServiceKind.GATEWAY).isEmpty()) {
       services.stop(GATEWAY);
     }

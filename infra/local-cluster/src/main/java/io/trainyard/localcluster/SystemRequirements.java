@@ -35,6 +35,15 @@ public final class SystemRequirements {
     return !isWindows(system);
   }
 
+  public static boolean isWindows() {
+    return isWindows(System.getProperty("os.name"));
+  }
+
+  /** The advice, or nothing on a computer that cannot follow it because it has no local cluster. */
+  public static String ifClustersRun(String advice) {
+    return isWindows() ? "" : advice;
+  }
+
   /** Judges a value of os.name. */
   public static boolean isWindows(String system) {
     return system.toLowerCase(Locale.ROOT).startsWith("windows");
@@ -43,10 +52,10 @@ public final class SystemRequirements {
   static void check(Topology topology, String system) {
     if (topology.isCluster() && !supportsLocalCluster(system)) {
       throw new LocalClusterException(
-          "A local cluster cannot run on Windows, because Cassandra 5 cannot. Use the embedded mode"
-              + " with `trainyard start`, run Trainyard in WSL 2,"
-              + " start containers with `trainyard up --compose`, or `trainyard join` the cluster of"
-              + " another computer.");
+          "Only computers with Linux, macOS or WSL 2 can run and share a local cluster, because"
+              + " Cassandra 5 does not run on Windows. Type `trainyard up --share` on one of those,"
+              + " and here the `trainyard join` that it prints. Here, `trainyard up` starts the"
+              + " embedded mode, and `trainyard up --compose` a cluster in containers.");
     }
     Optional<String> missing = missingLoopbackAddress(topology);
     if (missing.isPresent()) {

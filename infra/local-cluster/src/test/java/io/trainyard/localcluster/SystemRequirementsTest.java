@@ -10,7 +10,11 @@ class SystemRequirementsTest {
   void windowsRefusesALocalClusterAndNamesTheOtherWays() {
     assertThatThrownBy(() -> SystemRequirements.check(Topology.standard(), "Windows 11"))
         .isInstanceOf(LocalClusterException.class)
-        .hasMessageContainingAll("WSL 2", "trainyard up --compose", "trainyard join");
+        .hasMessageContainingAll(
+            "Linux, macOS or WSL 2",
+            "trainyard up --share",
+            "trainyard up --compose",
+            "trainyard join");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Refusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -78,7 +79,7 @@ final class FileDownload {
       check.check(part, copy(body, total, part));
       move(part, destination);
     } finally {
-      Files.deleteIfExists(part);
+      PatientFiles.delete(part);
     }
   }
 
@@ -99,10 +100,10 @@ final class FileDownload {
 
   private static void move(Path part, Path destination) throws IOException {
     try {
-      Files.move(
+      PatientFiles.move(
           part, destination, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (AtomicMoveNotSupportedException e) {
-      Files.move(part, destination, StandardCopyOption.REPLACE_EXISTING);
+      PatientFiles.move(part, destination, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.client;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,10 +31,10 @@ final class OnnxDownload {
     try {
       unpack(zip, unpacked);
       if (onlyModel) {
-        Files.move(unpacked, zip, StandardCopyOption.REPLACE_EXISTING);
+        PatientFiles.move(unpacked, zip, StandardCopyOption.REPLACE_EXISTING);
       }
     } finally {
-      Files.deleteIfExists(unpacked);
+      PatientFiles.delete(unpacked);
     }
   }
 

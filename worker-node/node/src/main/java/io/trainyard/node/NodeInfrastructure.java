@@ -3,6 +3,7 @@ package io.trainyard.node;
 import ch.qos.logback.classic.LoggerContext;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.config.NodeConfig;
@@ -24,7 +25,6 @@ import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.log.RecordLog;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ record NodeInfrastructure(
     for (String ending : List.of(".snapshot", ".snapshot.new")) {
       Path file = config.dataDir().resolve("book-" + config.nodeId() + ending);
       try {
-        Files.deleteIfExists(file);
+        PatientFiles.delete(file);
       } catch (IOException e) {
         LOG.atWarn().log("The unused file {} cannot be deleted: {}", file, e.toString());
       }

@@ -1,6 +1,7 @@
 package io.trainyard.store;
 
 import com.github.luben.zstd.util.ZstdVersion;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -71,9 +72,9 @@ public final class NativeLibraries {
       try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
         written.force(true);
       }
-      Files.move(part, library, StandardCopyOption.ATOMIC_MOVE);
+      PatientFiles.move(part, library, StandardCopyOption.ATOMIC_MOVE);
     } finally {
-      Files.deleteIfExists(part);
+      PatientFiles.delete(part);
     }
   }
 }

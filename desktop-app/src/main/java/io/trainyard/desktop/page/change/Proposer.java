@@ -5,6 +5,7 @@ import io.trainyard.client.Proposals;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
@@ -162,7 +163,7 @@ final class Proposer {
         return rows;
       }
     } finally {
-      Files.deleteIfExists(answers);
+      PatientFiles.delete(answers);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.internal.file.FileNames;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
@@ -38,8 +39,7 @@ public record AnswerSaving(PageContext context) {
   public void saveForecast(Node owner, String model, Content content) {
     Translations texts = context.texts();
     FileChooser chooser = FileChoosers.file(texts.get("result.forecast.save"));
-    String safe = model.replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-    chooser.setInitialFileName(texts.get("models.forecast.name", safe));
+    chooser.setInitialFileName(texts.get("models.forecast.name", FileNames.of(model)));
     save(owner, chooser, content);
   }
 

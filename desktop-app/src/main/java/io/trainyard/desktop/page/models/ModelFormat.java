@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.internal.file.FileNames;
+
 /** The formats in which users can download a model. */
 enum ModelFormat {
   /** For programs in most languages, without Trainyard and DL4J. */
@@ -28,7 +30,6 @@ enum ModelFormat {
 
   /** The name of the model, made safe for a file on each system. */
   String fileName(String name) {
-    String safe = name.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[-.]+|[-.]+$", "");
-    return (safe.isEmpty() ? "model" : safe) + ending;
+    return FileNames.of(name) + ending;
   }
 }

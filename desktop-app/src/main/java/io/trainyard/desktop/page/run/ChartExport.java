@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import java.awt.image.BufferedImage;
@@ -32,11 +33,11 @@ final class ChartExport {
         out.write("figure,attempt,iteration,at,value\n");
         runs.forEachMetric(runId, metric -> write(metric, out));
       }
-      return Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+      return PatientFiles.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } finally {
-      Files.deleteIfExists(part);
+      PatientFiles.delete(part);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.internal.file.FileNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
@@ -65,7 +66,7 @@ record RunFiles(
     Translations texts = context.texts();
     RunView run = viewModel.run().get();
     FileChooser chooser = FileChoosers.file(texts.get("run.export"));
-    chooser.setInitialFileName(viewModel.title().get() + "." + ending);
+    chooser.setInitialFileName(FileNames.of(viewModel.title().get()) + "." + ending);
     chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(ending, "*." + ending));
     File file = run == null ? null : saveDialog.apply(chooser);
     if (run != null && file != null) {

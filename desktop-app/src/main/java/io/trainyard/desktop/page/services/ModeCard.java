@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.SystemRequirements;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -41,8 +42,9 @@ final class ModeCard {
   TitledCard node(boolean embedded) {
     String offer = embedded ? "services.toCluster" : "services.toEmbedded";
     card.setTitle(texts.get(offer + ".title"));
-    text.setText(texts.get(offer + ".text"));
-    toCluster.setVisible(embedded);
+    boolean impossible = embedded && SystemRequirements.isWindows();
+    text.setText(texts.get(impossible ? "services.toCluster.elsewhere" : offer + ".text"));
+    toCluster.setVisible(embedded && !impossible);
     toEmbedded.setVisible(!embedded);
     return card;
   }

@@ -200,12 +200,12 @@ public final class ServicesPage extends TitledPage {
       return stopping ? "" : texts.get("shell.connecting");
     }
     if (isEmbedded()) {
-      return now == null || !isLocalCluster()
+      return now == null || !isLocalCluster() || now.totalMemory() == 0
           ? view.version()
           : texts.get(
               "services.embeddedFacts", view.version(), texts.formats().bytes(now.totalMemory()));
     }
-    return now == null || !isLocalCluster()
+    return now == null || !isLocalCluster() || now.totalMemory() == 0
         ? texts.get("services.facts", view.version(), view.health().copies())
         : texts.get(
             "services.boxFacts",

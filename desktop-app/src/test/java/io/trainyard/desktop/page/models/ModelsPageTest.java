@@ -269,7 +269,7 @@ class ModelsPageTest {
 
   @Test
   void createsSafeFileNames() {
-    assertThat(ModelFormat.DL4J.fileName("../a b/ü")).isEqualTo("a-b.zip");
+    assertThat(ModelFormat.DL4J.fileName("../a b/ü")).isEqualTo("a-b-ü.zip");
     assertThat(ModelFormat.ONNX.fileName("?")).isEqualTo("model-onnx.zip");
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.cli.dataset;
 
+import io.trainyard.cli.FilePatterns;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.dataset.EditedTable.Row;
 import io.trainyard.cli.text.QuantityFormat;
@@ -106,7 +107,7 @@ final class ChangeList {
 
   private static Path locate(Row row, List<Path> folders) {
     String name = row.text("file").replace('\\', '/');
-    if (name.isEmpty() || name.contains("\0")) {
+    if (name.isEmpty() || FilePatterns.isInvalidPath(name)) {
       throw row.refusal("names no file");
     }
     return Stream.of(List.of(absolute(row.table()).resolve("..")), folders, List.of(Path.of("")))

@@ -8,6 +8,7 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.localcluster.LocalClusterException;
@@ -55,7 +56,7 @@ record TableClassifier(
       try {
         return work.applyAsInt(file);
       } finally {
-        Files.deleteIfExists(file);
+        PatientFiles.delete(file);
       }
     } catch (IOException e) {
       throw new LocalClusterException(

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.certificate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -67,7 +68,7 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
 
   private void create(Path passwordFile) throws IOException {
     Path part = keyStore.resolveSibling("key.part");
-    Files.deleteIfExists(part);
+    PatientFiles.delete(part);
     generate(part, passwordFile);
     char[] password = Files.readString(passwordFile, UTF_8).strip().toCharArray();
     try (OutputStream out = Files.newOutputStream(trustStore)) {
@@ -78,7 +79,7 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     } catch (GeneralSecurityException e) {
       throw new IOException("The certificate " + trustStore + " cannot be written", e);
     }
-    Files.move(part, keyStore, StandardCopyOption.ATOMIC_MOVE);
+    PatientFiles.move(part, keyStore, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Java has no public method that creates a certificate, but each Java has this tool. */

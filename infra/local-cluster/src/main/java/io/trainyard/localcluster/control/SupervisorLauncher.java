@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.ClassDataSharing;
@@ -44,7 +45,7 @@ public final class SupervisorLauncher {
   public Process start(Map<String, String> defaults) throws IOException {
     Path log = options.home().supervisorLog();
     if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
-      Files.delete(log);
+      PatientFiles.delete(log);
     }
     List<String> command =
         new ArrayList<>(detachedCommandPrefix(System.getProperty("os.name"), System.getenv()));

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.control;
 
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.windows.WideArguments;
 import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -25,7 +26,8 @@ public final class SupervisorMain {
   private SupervisorMain() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    SupervisorOptions options = SupervisorOptions.parse(args);
+    SupervisorOptions options =
+        SupervisorOptions.parse(WideArguments.of(SupervisorMain.class, args));
     try {
       // Never closed: the operating system releases it when this process exits.
       HomeLock.acquire(options.home().supervisorLock(), EXIT_OF_PREDECESSOR);

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.DataMove;
 import io.trainyard.localcluster.ExtraWorkers;
 import io.trainyard.localcluster.LocalCluster;
@@ -18,7 +19,6 @@ import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;
 import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -249,7 +249,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
       if (running != null) {
         running.close();
       }
-      Files.deleteIfExists(options.home().supervisorFile());
+      PatientFiles.delete(options.home().supervisorFile());
     } catch (IOException e) {
       LOG.atError().setCause(e).log("the files of the local cluster could not be removed");
     }

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.data;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -11,21 +12,17 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.DosFileAttributes;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Deletes folders with all their content and measures their size. Never follows links. */
 public final class FileTree {
   private FileTree() {}
 
   public static void delete(Path root) throws IOException {
-    if (Files.exists(root)) {
-      Files.walkFileTree(root, new Removal());
-    }
+    PatientFiles.deleteTree(root);
   }
 
   /** Keeps the times of the files. Does nothing if there is no such folder. */
@@ -88,28 +85,6 @@ public final class FileTree {
   public static void forEachFile(Path root, ObjLongConsumer<Path> action) throws IOException {
     if (Files.exists(root)) {
       Files.walkFileTree(root, new Sizes(action));
-    }
-  }
-
-  private static final class Removal extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      if (attributes instanceof DosFileAttributes dos && dos.isReadOnly()) {
-        // Windows does not delete such files, and Java's class archives are such files.
-        Files.setAttribute(file, "dos:readonly", false, LinkOption.NOFOLLOW_LINKS);
-      }
-      Files.deleteIfExists(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
-        throws IOException {
-      if (failure != null) {
-        throw failure;
-      }
-      Files.deleteIfExists(folder);
-      return FileVisitResult.CONTINUE;
     }
   }
 

@@ -2,12 +2,14 @@ package io.trainyard.localcluster.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -81,7 +83,7 @@ public record LocalClusterFolder(Path root) {
     Optional<Path> aside = Optional.empty();
     Path mark = root.resolve(FINGERPRINT_FILE);
     if (Files.exists(mark) && !Files.readString(mark, UTF_8).equals(fingerprint.text())) {
-      aside = Optional.of(Files.move(root, aside(clock)));
+      aside = Optional.of(PatientFiles.move(root, aside(clock)));
     }
     PrivateFolder.create(root);
     PrivateFile.write(mark, fingerprint.text());
@@ -117,8 +119,8 @@ public record LocalClusterFolder(Path root) {
 
   /** The next use makes another one. */
   public void deletePassword() throws IOException {
-    Files.deleteIfExists(kafkaClientFile());
-    Files.deleteIfExists(root.resolve(PASSWORD_FILE));
+    PatientFiles.delete(kafkaClientFile());
+    PatientFiles.delete(root.resolve(PASSWORD_FILE));
   }
 
   /** Exists while the cluster is shared: the invitations, and the computers that have joined. */
@@ -175,7 +177,7 @@ public record LocalClusterFolder(Path root) {
   }
 
   public Path scratch() {
-    return root.resolve("scratch");
+    return NativeFolder.insteadOf(root.resolve("scratch"));
   }
 
   public Path startedProcessesFile() {

@@ -2,12 +2,13 @@ package io.trainyard.localcluster.home;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.OwnerOnly;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes files that only their owner can read. Thread-safe. */
 public final class PrivateFile {
@@ -21,13 +22,12 @@ public final class PrivateFile {
     Path part =
         Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".part");
     try {
-      if (part.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rw-------"));
-      }
+      OwnerOnly.restrict(part);
       Files.writeString(part, text, UTF_8, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      PatientFiles.move(
+          part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
-      Files.deleteIfExists(part);
+      PatientFiles.delete(part);
     }
   }
 }

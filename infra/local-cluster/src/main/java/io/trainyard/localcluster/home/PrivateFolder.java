@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.home;
 
+import io.trainyard.contract.internal.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Folders that only their owner can open. */
 public final class PrivateFolder {
@@ -17,8 +17,6 @@ public final class PrivateFolder {
 
   /** Closes an existing folder to all other users. */
   public static void protect(Path folder) throws IOException {
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-    }
+    OwnerOnly.restrict(folder);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.home;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ public record TrainyardHome(Path folder) {
 
   /** The unpacked maths library. May be deleted while no local cluster runs. */
   public Path mathsLibrary() {
-    return folder.resolve("cache").resolve("natives");
+    return NativeFolder.insteadOf(folder.resolve("cache").resolve("natives"));
   }
 
   /** The downloaded MNIST files. */

@@ -1,5 +1,7 @@
 package io.trainyard.localcluster.install;
 
+import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
@@ -78,7 +80,9 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     if (found.isPresent()) {
       return with("-XX:SharedArchiveFile=" + found.get());
     }
-    if (!writes || !kind.java().canWriteClassArchives()) {
+    // A JVM that writes one resolves each path of its class path again for each class. On Windows,
+    // that makes the first start many times as long.
+    if (!writes || SystemRequirements.isWindows() || !kind.java().canWriteClassArchives()) {
       return List.of();
     }
     removeOutdated(kind);
@@ -109,7 +113,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
       Optional<Path> archive = ifComplete(made.resolve(file));
       if (archive.isPresent()) {
         remove(folder, kind);
-        Files.move(archive.get(), folder.resolve(file));
+        PatientFiles.move(archive.get(), folder.resolve(file));
       }
     }
   }

@@ -7,6 +7,7 @@ import io.trainyard.contract.download.DiskErrors;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.DownloadException;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public record JavaDownload(
 
   private JsonNode releases(Downloader downloader) throws IOException, InterruptedException {
     Path list = folder.resolve("releases.json");
-    Files.deleteIfExists(Download.partOf(list));
+    PatientFiles.delete(Download.partOf(list));
     downloader.fetch(
         new Download(Downloader.address(address()), list, 0, MAX_LIST_BYTES, part -> true),
         (bytes, of) -> {});
@@ -126,7 +127,7 @@ public record JavaDownload(
     } catch (JsonProcessingException e) {
       throw refused("it sends no list of releases, perhaps the login of this network");
     } finally {
-      Files.delete(list);
+      PatientFiles.delete(list);
     }
   }
 
@@ -152,10 +153,10 @@ public record JavaDownload(
       }
       Path home = homeIn(unpacked);
       FileTree.delete(folder.resolve(NAME));
-      Files.move(home, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+      PatientFiles.move(home, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
     } finally {
       FileTree.delete(unpacked);
-      Files.delete(archive);
+      PatientFiles.delete(archive);
     }
   }
 

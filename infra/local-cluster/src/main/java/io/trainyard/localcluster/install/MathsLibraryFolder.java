@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.install;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
@@ -43,7 +44,7 @@ public record MathsLibraryFolder(Installation installation, Path userFolder) {
     Path folder = installation.natives().orElseThrow();
     if (Files.isDirectory(unpacked) && !isPackagedIn(installation)) {
       FileTree.delete(folder);
-      Files.move(unpacked, folder);
+      PatientFiles.move(unpacked, folder);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.install;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.File;
 import java.io.IOException;
@@ -112,7 +113,7 @@ public final class RedisBinary {
     if (!part.toFile().setExecutable(true, true)) {
       throw new IOException(part + " cannot be made executable");
     }
-    return Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
+    return PatientFiles.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static Optional<Found> tryOut(Path program) {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.mode;
 
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The one rule for what starts in a home while nothing runs there, and for when data moves. Reads
@@ -16,6 +19,8 @@ import java.util.function.BooleanSupplier;
  * @param onNetworkDrive is asked only if it matters
  */
 public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
+  private static final Pattern ONE_DRIVE = Pattern.compile("[/\\\\]OneDrive( ?-.+)?[/\\\\]");
+
   public static HomeMode of(TrainyardHome home) {
     return new HomeMode(home, () -> NetworkDrive.holds(home.folder()));
   }
@@ -27,7 +32,11 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
     }
     return withData().stream()
         .findFirst()
-        .orElseGet(() -> onNetworkDrive.getAsBoolean() ? Topology.standard() : Topology.embedded());
+        .orElseGet(() -> needsCluster() ? Topology.standard() : Topology.embedded());
+  }
+
+  private boolean needsCluster() {
+    return !SystemRequirements.isWindows() && onNetworkDrive.getAsBoolean();
   }
 
   /** Whether a command that only reads, or a window, starts it: it is quick, and has data. */
@@ -80,11 +89,18 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
             .filter(one -> one.isEmbedded() != wanted.isEmbedded())
             .findFirst();
     source.ifPresent(others::remove);
+    Stream<String> notes = others.stream().map(other -> note(wanted, other));
     return new StartPlan(
-        this,
-        wanted,
-        source.orElse(null),
-        others.stream().map(other -> note(wanted, other)).toList());
+        this, wanted, source.orElse(null), Stream.concat(notes, oneDriveNote(hasData)).toList());
+  }
+
+  private Stream<String> oneDriveNote(boolean hasData) {
+    return !hasData && ONE_DRIVE.matcher(home.folder().toString()).find()
+        ? Stream.of(
+            home.folder()
+                + " is in OneDrive, which uploads your data and access token, and damages the"
+                + " database if two computers use it. Better set TRAINYARD_HOME to another folder.")
+        : Stream.empty();
   }
 
   String networkDriveSentence() {

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.mode;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -62,7 +63,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
                 home.localClusterFolder(from),
                 keptAs == null ? trash(home) : home.folder().resolve(keptAs)),
         syncNames,
-        () -> Files.delete(file(home)),
+        () -> PatientFiles.delete(file(home)),
         syncNames,
         () -> FileTree.delete(trash(home)));
   }
@@ -73,7 +74,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
     if (pending.isPresent()) {
       run(pending.get().afterRecord(home));
     }
-    if (Files.deleteIfExists(file(home))) {
+    if (PatientFiles.delete(file(home))) {
       FileTree.syncNames(home.folder());
     }
     FileTree.delete(LocalClusterFolder.ofMove(home).root());
@@ -107,7 +108,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
 
   private static void renameIfThere(Path folder, Path name) throws IOException {
     if (Files.exists(folder)) {
-      Files.move(folder, name, StandardCopyOption.ATOMIC_MOVE);
+      PatientFiles.move(folder, name, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.mode;
 
+import io.trainyard.localcluster.windows.Kernel32;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,8 @@ public final class NetworkDrive {
   public static boolean holds(Path folder) {
     try {
       Path real = folder.toRealPath();
-      return isRemote(real.toString(), Files.getFileStore(real).type());
+      return isRemote(real.toString(), Files.getFileStore(real).type())
+          || (Kernel32.isAvailable() && Kernel32.isOnRemoteDrive(real));
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("the file system of the home is unknown");
       return false;

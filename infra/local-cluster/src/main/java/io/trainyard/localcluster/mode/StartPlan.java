@@ -2,6 +2,7 @@ package io.trainyard.localcluster.mode;
 
 import io.trainyard.localcluster.ByteSize;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -49,8 +50,9 @@ public record StartPlan(
     if (topology.isEmbedded() && mode.onNetworkDrive().getAsBoolean()) {
       throw new LocalClusterException(
           mode.networkDriveSentence()
-              + " Set TRAINYARD_HOME to a folder on this computer, or start a cluster with"
-              + " `trainyard up`.");
+              + " Set TRAINYARD_HOME to a folder on this computer"
+              + SystemRequirements.ifClustersRun(", or start a cluster with `trainyard up`")
+              + ".");
     }
     if (source != null) {
       checkMove(source, freeBytes);

@@ -1,15 +1,20 @@
 package io.trainyard.localcluster.process;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A child process of this JVM. Its standard input stays open while this JVM lives, so that the
  * child notices when this JVM crashes. Thread-safe.
  */
 public final class ChildProcess implements ServiceProcess {
+  private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
+
   private final Process process;
 
   ChildProcess(Process process) {
@@ -53,8 +58,16 @@ public final class ChildProcess implements ServiceProcess {
     if (process.supportsNormalTermination()) {
       process.destroy();
     } else {
-      // Windows has no SIGTERM. A child shuts down in order when its input ends.
-      closeInput(process);
+      askToEnd();
+    }
+  }
+
+  /** Windows has no SIGTERM. There, a child shuts down in order when its input has a byte. */
+  private void askToEnd() {
+    try (OutputStream input = process.getOutputStream()) {
+      input.write('\n');
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("the process has ended, or has been asked before");
     }
   }
 

@@ -29,7 +29,10 @@ public final class OrphanProcessCleanup {
    */
   public int terminate(List<ProcessIdentity> noted) throws InterruptedException {
     List<ProcessHandle> living = noted.stream().flatMap(p -> p.findAlive().stream()).toList();
-    living.forEach(ProcessHandle::destroy);
+    // On Windows, that would kill them while they save their runs: they end with their parent.
+    living.stream()
+        .filter(ProcessHandle::supportsNormalTermination)
+        .forEach(ProcessHandle::destroy);
     if (!awaitExits(living, timeout)) {
       living.forEach(ProcessHandle::destroyForcibly);
       awaitExits(living, timeout);

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.trainyard.localcluster.windows.Kernel32;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ public final class ProcessMemory {
 
   /** Resident bytes. Empty if the system does not report them or the process has exited. */
   public static OptionalLong residentBytes(long pid) {
+    if (Kernel32.isAvailable()) {
+      return Kernel32.workingSetBytes(pid);
+    }
     Path status = Path.of("/proc", Long.toString(pid), "status");
     try {
       return Files.readAllLines(status, US_ASCII).stream()

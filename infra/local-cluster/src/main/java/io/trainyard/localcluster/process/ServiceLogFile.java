@@ -2,6 +2,7 @@ package io.trainyard.localcluster.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -25,7 +26,7 @@ public record ServiceLogFile(Path path) {
   /** Moves a large log aside. Only before the service opens it. */
   void rotateIfLarge() throws IOException {
     if (Files.exists(path) && Files.size(path) > MAX_BYTES_AT_START) {
-      Files.move(path, previous(), StandardCopyOption.REPLACE_EXISTING);
+      PatientFiles.move(path, previous(), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

@@ -1,10 +1,15 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +61,10 @@ public final class GatewayClient {
 
   /** Opens a connection to a service of the cluster. */
   Socket connect(String secret, String service) throws IOException {
+    byte[] request = MessageLine.of(new GatewayRequest(Action.CONNECT, secret, service));
     Socket socket = open();
     try {
-      var unused = send(socket, new GatewayRequest(Action.CONNECT, secret, service));
+      var unused = send(socket, request);
       socket.setSoTimeout(0);
       return socket;
     } catch (IOException | GatewayRefusal e) {
@@ -69,13 +75,26 @@ public final class GatewayClient {
 
   private GatewayAnswer send(Action action, String secret, @Nullable String name)
       throws IOException {
-    try (Socket socket = open()) {
-      return send(socket, new GatewayRequest(action, secret, name));
+    // Before the gateway's time limit starts, because the first one loads many classes.
+    byte[] request = MessageLine.of(new GatewayRequest(action, secret, name));
+    try {
+      return send(request);
+    } catch (ConnectException | NoRouteToHostException e) {
+      throw e;
+    } catch (SocketException | SSLException | EOFException e) {
+      // So does the first handshake, which a busy computer may not finish within that limit.
+      return send(request);
     }
   }
 
-  private static GatewayAnswer send(Socket socket, GatewayRequest request) throws IOException {
-    MessageLine.write(socket, request);
+  private GatewayAnswer send(byte[] request) throws IOException {
+    try (Socket socket = open()) {
+      return send(socket, request);
+    }
+  }
+
+  private static GatewayAnswer send(Socket socket, byte[] request) throws IOException {
+    socket.getOutputStream().write(request);
     GatewayAnswer answer = MessageLine.read(socket, GatewayAnswer.class);
     if (answer.problem() != null) {
       throw new GatewayRefusal(answer.problem());

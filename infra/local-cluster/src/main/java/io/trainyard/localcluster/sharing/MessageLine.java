@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes messages of one line of JSON, and leaves the bytes after them in the socket. */
@@ -14,11 +15,11 @@ final class MessageLine {
   private MessageLine() {}
 
   static void write(Socket socket, Object message) throws IOException {
-    byte[] json = Json.bytes(message);
-    ByteArrayOutputStream line = new ByteArrayOutputStream(json.length + 1);
-    line.write(json);
-    line.write('\n');
-    socket.getOutputStream().write(line.toByteArray());
+    socket.getOutputStream().write(of(message));
+  }
+
+  static byte[] of(Object message) {
+    return (Json.text(message) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /**

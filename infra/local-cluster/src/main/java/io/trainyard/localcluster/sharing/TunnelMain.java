@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.localcluster.windows.WideArguments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,7 +19,7 @@ public final class TunnelMain {
 
   public static void main(String[] args) {
     try {
-      start(args);
+      start(WideArguments.of(TunnelMain.class, args));
     } catch (IOException | RuntimeException e) {
       LOG.atError().setCause(e).log("the tunnel ends");
       end();

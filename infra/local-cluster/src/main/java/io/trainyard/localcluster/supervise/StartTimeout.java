@@ -31,7 +31,9 @@ final class StartTimeout {
   }
 
   Duration now() {
-    wasBusy |= loadPerProcessor.getAsDouble() >= BUSY_LOAD;
+    double load = loadPerProcessor.getAsDouble();
+    // Windows has no load average, and its virus scanner delays a start even on an idle computer.
+    wasBusy |= load >= BUSY_LOAD || load < 0;
     return wasBusy ? BUSY : USUAL;
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.port.RequestedPorts;
 import java.io.IOException;
@@ -75,6 +76,14 @@ class HomeModeTest extends HomeFixture {
         .singleElement()
         .asString()
         .contains("also has data of the default local cluster");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OneDrive, 1", "OneDrive - Uni Bonn, 1", "OneDriveBackup, 0"})
+  void theFirstStartWarnsOfAHomeInOneDrive(String name, int notes) {
+    HomeMode mode = new HomeMode(TrainyardHome.open(folder.resolve(name + "/home")), () -> false);
+
+    assertThat(mode.plan().notes()).hasSize(notes);
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ChildProcessTest {
   @Test
   void onWindowsAChildIsAskedToEndAndNotKilled() throws Exception {
-    Process endsWithItsInput = new ProcessBuilder("cat").start();
+    Process endsWithItsInput = new ProcessBuilder("sh", "-c", "read -r line").start();
 
     new ChildProcess(new OnWindows(endsWithItsInput)).terminate();
 

@@ -115,6 +115,23 @@ class GatewayTest {
   }
 
   @Test
+  void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
+    String secret = cluster.join(cluster.invite(), "laptop");
+    try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      var unused =
+          threads.submit(
+              () -> {
+                Relay.abort(front.accept());
+                Relay.run(front.accept(), new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()), threads);
+                return true;
+              });
+
+      assertThat(new GatewayClient("127.0.0.1", front.getLocalPort(), fingerprint).ping(secret))
+          .containsKey("redis");
+    }
+  }
+
+  @Test
   void forwardsAllBytesOfAMemberThroughTheTunnel() throws IOException {
     String secret = cluster.join(cluster.invite(), "laptop");
     Path joined = folder.resolve("joined.json");

@@ -6,6 +6,8 @@ import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of the start, and when it has failed. */
 class SupervisorStartTest extends SupervisorFixture {
@@ -74,9 +76,11 @@ class SupervisorStartTest extends SupervisorFixture {
             f -> assertThat(f.why()).isEqualTo("did not answer within 150 seconds"));
   }
 
-  @Test
-  void givesABusyComputerMoreTimeToStart() {
-    loadPerProcessor = 12;
+  /** Windows reports a negative load. */
+  @ParameterizedTest
+  @ValueSource(doubles = {12, -0.5})
+  void givesABusyComputerMoreTimeToStart(double load) {
+    loadPerProcessor = load;
     supervisor.start();
     ticks(1);
     loadPerProcessor = 0.5;

@@ -1,5 +1,7 @@
 package io.trainyard.child;
 
+import java.io.File;
+import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -17,7 +19,8 @@ public final class ChildMain {
       System.err.println("usage: ChildMain <main class> [arguments]");
       System.exit(2);
     }
-    new ParentWatch(System.in, ProcessTerminator.ofThisProcess()).start();
+    InputStream fromParent = File.separatorChar == '\\' ? PolledInput.ofThisProcess() : System.in;
+    new ParentWatch(fromParent, ProcessTerminator.ofThisProcess()).start();
     Method main = Class.forName(args[0]).getMethod("main", String[].class);
     try {
       main.invoke(null, (Object) Arrays.copyOfRange(args, 1, args.length));

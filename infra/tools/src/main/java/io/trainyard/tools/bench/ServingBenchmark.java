@@ -7,6 +7,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
 import io.trainyard.contract.model.ModelView;
@@ -88,7 +89,7 @@ final class ServingBenchmark {
                   NAME, new NewDataset.Content.Table(table, Optional.empty()), UploadOptions.NONE),
               TransferProgress.NONE);
     } finally {
-      Files.delete(table);
+      PatientFiles.delete(table);
     }
     try (BenchRun run =
         session.submit(
@@ -161,8 +162,8 @@ final class ServingBenchmark {
       return new ServingReport.File(
           fileRows, seconds, masterSeconds() - before, heap, heapMegabytes());
     } finally {
-      Files.delete(table);
-      Files.deleteIfExists(answers);
+      PatientFiles.delete(table);
+      PatientFiles.delete(answers);
     }
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.contract.download;
 
 import io.trainyard.contract.download.DownloadException.Kind;
 import io.trainyard.contract.download.DownloadException.Server;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -168,10 +169,10 @@ public final class Downloader {
         receiveAll(download, part, progress);
       }
       if (download.check().passes(download.part())) {
-        Files.move(download.part(), download.target(), StandardCopyOption.ATOMIC_MOVE);
+        PatientFiles.move(download.part(), download.target(), StandardCopyOption.ATOMIC_MOVE);
       } else if (resumed) {
         // What an earlier process left may be damaged, or from another server.
-        Files.delete(download.part());
+        PatientFiles.delete(download.part());
         fetchOrDelete(download, progress);
       } else {
         throw part.discard("the file that it sends has a wrong checksum");
@@ -180,7 +181,7 @@ public final class Downloader {
       throw e;
     } catch (IOException e) {
       // A full disk would also stop Kafka and Cassandra.
-      Files.deleteIfExists(download.part());
+      PatientFiles.delete(download.part());
       throw e;
     }
   }

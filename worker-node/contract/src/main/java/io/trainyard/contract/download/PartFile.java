@@ -1,6 +1,7 @@
 package io.trainyard.contract.download;
 
 import io.trainyard.contract.download.DownloadException.Kind;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -76,7 +77,7 @@ final class PartFile {
   DownloadException discard(String otherwise) throws IOException {
     DownloadException failure =
         isWebPage() ? webPage() : new DownloadException(Kind.FINAL, otherwise);
-    Files.deleteIfExists(download.part());
+    PatientFiles.delete(download.part());
     return failure;
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
@@ -176,7 +177,7 @@ final class PlaceDetection {
       return LabelTable.read(
           new DatasetFile(copy, name), folder, namesWithoutClass, kind, choice, needsTable());
     } finally {
-      Files.deleteIfExists(copy);
+      PatientFiles.delete(copy);
     }
   }
 }

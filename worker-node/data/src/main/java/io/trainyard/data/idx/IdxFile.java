@@ -1,5 +1,6 @@
 package io.trainyard.data.idx;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class IdxFile implements AutoCloseable {
   public void close() throws IOException {
     channel.close();
     if (staged != null) {
-      Files.deleteIfExists(staged);
+      PatientFiles.delete(staged);
     }
   }
 
@@ -93,7 +94,7 @@ final class IdxFile implements AutoCloseable {
       IdxHeader header = unpack(role, file, staged, limits);
       return new IdxFile(header, FileChannel.open(staged, StandardOpenOption.READ), staged);
     } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(staged);
+      PatientFiles.delete(staged);
       throw e;
     }
   }

@@ -1,5 +1,7 @@
 package io.trainyard.data.item;
 
+import io.trainyard.contract.internal.file.PatientFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -20,17 +22,41 @@ public record TemporaryFolder(Path folder, long reserveBytes) implements Tempora
       throw new IOException("only " + free / 1_000_000 + " MB are free on the disk of " + folder);
     }
     Path name = Files.createTempFile(folder, "chunks-", ".tmp");
-    RandomAccessFile file = null;
     try {
-      file = new RandomAccessFile(name.toFile(), "rw");
-      Files.delete(name);
+      return File.separatorChar == '\\' ? new DeletedOnClose(name) : withoutName(name);
+    } catch (IOException e) {
+      PatientFiles.delete(name);
+      throw e;
+    }
+  }
+
+  private static RandomAccessFile withoutName(Path name) throws IOException {
+    RandomAccessFile file = new RandomAccessFile(name.toFile(), "rw");
+    try {
+      PatientFiles.delete(name);
       return file;
     } catch (IOException e) {
-      if (file != null) {
-        file.close();
-      }
-      Files.deleteIfExists(name);
+      file.close();
       throw e;
+    }
+  }
+
+  /** Windows deletes no open file, so each new one deletes those of killed processes. */
+  static final class DeletedOnClose extends RandomAccessFile {
+    private final Path name;
+
+    DeletedOnClose(Path name) throws IOException {
+      super(name.toFile(), "rw");
+      this.name = name;
+      try (var all = Files.newDirectoryStream(name.resolveSibling("."), "chunks-*.tmp")) {
+        all.forEach(other -> other.toFile().delete());
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      super.close();
+      PatientFiles.delete(name);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.data.origin;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -74,6 +75,6 @@ public final class OriginFile implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Files.deleteIfExists(file);
+    PatientFiles.delete(file);
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
@@ -189,7 +190,7 @@ final class DecodedClips implements Closeable {
         pieces.add(piece);
       }
     }
-    Files.delete(file);
+    PatientFiles.delete(file);
   }
 
   /** What the label is called if it is a number. */
@@ -218,7 +219,7 @@ final class DecodedClips implements Closeable {
   @Override
   public void close() throws IOException {
     for (Decoding clip : all) {
-      Files.deleteIfExists(clip.file);
+      PatientFiles.delete(clip.file);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.data.staging;
 
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.origin.ItemOrigin;
@@ -166,7 +167,7 @@ public final class ItemStaging implements AutoCloseable {
       }
     }
     if (groupsFile != null) {
-      Files.deleteIfExists(groupsFile);
+      PatientFiles.delete(groupsFile);
     }
     if (failure != null) {
       throw failure;

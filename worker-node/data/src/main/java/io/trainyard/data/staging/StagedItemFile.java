@@ -1,5 +1,6 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
 import java.io.BufferedOutputStream;
@@ -99,7 +100,7 @@ final class StagedItemFile implements AutoCloseable {
         reading.close();
       }
     } finally {
-      Files.deleteIfExists(file);
+      PatientFiles.delete(file);
     }
   }
 }

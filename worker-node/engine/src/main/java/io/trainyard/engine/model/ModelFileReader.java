@@ -17,11 +17,11 @@ import java.io.InputStream;
 import java.io.UTFDataFormatException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,16 +126,18 @@ final class ModelFileReader {
   /** The values are the last bytes of the entry. */
   private static ByteBuffer mapped(ZipFile zip, String entry, int parameters) throws IOException {
     Path copy = Files.createTempFile("trainyard-parameters", ".bin");
-    try (InputStream in = open(zip, entry, parameters)) {
-      Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      try (FileChannel channel =
-          FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-        long bytes = (long) parameters * Float.BYTES;
-        return littleEndian(
-            channel.map(FileChannel.MapMode.READ_WRITE, channel.size() - bytes, bytes));
-      }
-    } finally {
-      Files.delete(copy);
+    // Windows deletes a mapped file in no other way.
+    try (FileChannel channel =
+            FileChannel.open(
+                copy,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+        InputStream in = open(zip, entry, parameters)) {
+      in.transferTo(Channels.newOutputStream(channel));
+      long bytes = (long) parameters * Float.BYTES;
+      return littleEndian(
+          channel.map(FileChannel.MapMode.READ_WRITE, channel.size() - bytes, bytes));
     }
   }
 

@@ -4,6 +4,7 @@ import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.idx.IdxFilePaths;
 import java.io.IOException;
 import java.net.URI;
@@ -115,7 +116,7 @@ public final class MnistFinder {
     Files.createDirectories(cache);
     try (DirectoryStream<Path> parts = Files.newDirectoryStream(cache, "mnist-*.part.gz")) {
       for (Path part : parts) {
-        Files.deleteIfExists(part);
+        PatientFiles.delete(part);
       }
     }
   }

@@ -2,15 +2,13 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,7 +88,7 @@ final class StagingDirectories {
 
     private Path moveHere(Path file) {
       try {
-        return Files.move(file, folder.resolve(file.getFileName()));
+        return PatientFiles.move(file, folder.resolve(file.getFileName()));
       } catch (IOException e) {
         throw new TrainyardException(ErrorCode.INTERNAL, "A file of an upload cannot be moved.", e);
       }
@@ -98,11 +96,8 @@ final class StagingDirectories {
 
     @Override
     public void close() {
-      try (Stream<Path> files = Files.walk(folder)) {
-        List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-        for (Path file : deepestFirst) {
-          Files.deleteIfExists(file);
-        }
+      try {
+        PatientFiles.deleteTree(folder);
       } catch (IOException e) {
         LOG.atWarn()
             .addKeyValue("folder", folder)

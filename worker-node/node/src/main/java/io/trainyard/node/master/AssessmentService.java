@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
@@ -89,7 +90,7 @@ public final class AssessmentService implements Assessments {
           Stream.concat(leak(provenance.datasetId()).stream(), result.findings().stream()).toList();
       return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
     } finally {
-      Files.delete(copy);
+      PatientFiles.delete(copy);
     }
   }
 

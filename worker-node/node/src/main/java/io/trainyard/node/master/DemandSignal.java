@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.Search;
 import io.trainyard.node.time.MonotonicTimer;
@@ -83,7 +84,7 @@ public final class DemandSignal {
       if (wanted) {
         Files.write(path, new byte[0]);
       } else {
-        Files.deleteIfExists(path);
+        PatientFiles.delete(path);
       }
       signalled = wanted;
     } catch (IOException e) {

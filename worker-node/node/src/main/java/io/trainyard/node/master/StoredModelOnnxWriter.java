@@ -1,6 +1,7 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.model.ModelFile;
@@ -83,7 +84,7 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
       }
       return use.apply(copy);
     } finally {
-      Files.delete(copy);
+      PatientFiles.delete(copy);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.transfer;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.Threshold;
@@ -30,6 +31,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +148,7 @@ final class RunImportValidator {
       throw new InvalidExportException(
           "has a run " + view.runId() + " with an invalid model: " + e.problem().detail(), e);
     } finally {
-      Files.delete(copy);
+      PatientFiles.delete(copy);
     }
   }
 
@@ -163,7 +165,8 @@ final class RunImportValidator {
   /** Unpacks a blob beside the export; the caller deletes the copy. */
   Path unpackBlob(String blob) {
     require(export.blobSize(blob) <= Integer.MAX_VALUE, "has a model of more than 2 GB");
-    Path copy = scratch.resolve("blob");
+    // On Windows, the name of an earlier copy is taken until its memory is collected.
+    Path copy = scratch.resolve("blob-" + UUID.randomUUID());
     try (var out = Files.newOutputStream(copy)) {
       export.copyBlob(blob, out);
     } catch (IOException e) {

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -145,12 +144,12 @@ final class RunImporter {
 
   private void storeBlob(EndedRun run, String blob, String id) throws IOException {
     Path copy = validator.unpackBlob(blob);
-    try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
+    // Windows deletes a mapped file in no other way.
+    try (FileChannel channel =
+        FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE)) {
       // Maps the file instead of reading it: a model may be larger than the memory of a master.
       ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
       destination.put(RunImportValidator.blobKind(run.view()), bytes, id);
-    } finally {
-      Files.delete(copy);
     }
   }
 

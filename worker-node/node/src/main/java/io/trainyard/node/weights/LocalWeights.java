@@ -7,6 +7,7 @@ import io.trainyard.contract.download.DiskErrors;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.encoder.WeightsSource;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -89,9 +90,9 @@ public final class LocalWeights implements WeightsSource {
           throw notStored(file);
         }
       }
-      Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
+      PatientFiles.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
     } finally {
-      Files.deleteIfExists(part);
+      PatientFiles.delete(part);
     }
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.node.weights;
 import io.trainyard.contract.download.DiskErrors;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,7 @@ public record WeightsFinder(
   }
 
   void deletePart(WeightsFile file) throws IOException {
-    Files.deleteIfExists(partOf(file));
+    PatientFiles.delete(partOf(file));
   }
 
   private WeightsUnavailableException withFolder(

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.InvalidCheckpointException;
@@ -134,7 +135,7 @@ final class StartingStateFinder {
         }
         return model.networkCount() == 1 ? ModelFile.readState(copy, 0) : readFolds(copy, model);
       } finally {
-        Files.delete(copy);
+        PatientFiles.delete(copy);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

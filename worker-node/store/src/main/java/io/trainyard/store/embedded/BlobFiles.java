@@ -1,5 +1,6 @@
 package io.trainyard.store.embedded;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.embedded.Database.Durability;
@@ -86,7 +87,7 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
     Path directory = directory(id.substring(0, 2));
     database.change(
         Durability.LATER,
-        sql -> Files.move(unfinished, fileOf(id), StandardCopyOption.ATOMIC_MOVE));
+        sql -> PatientFiles.move(unfinished, fileOf(id), StandardCopyOption.ATOMIC_MOVE));
     sync(directory);
     return directory;
   }

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.converter;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.PictureUse;
 import java.io.File;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +55,7 @@ public record ConverterProgram(Path path) {
           ? Optional.of(Files.readAllBytes(out))
           : Optional.empty();
     } finally {
-      delete(folder);
+      PatientFiles.deleteTree(folder);
     }
   }
 
@@ -80,15 +80,6 @@ public record ConverterProgram(Path path) {
         .filter(file -> file.isFile() && file.canExecute())
         .map(file -> new ConverterProgram(file.toPath()))
         .toList();
-  }
-
-  /** Deletes a private folder with all that a program has left in it. */
-  public static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 
   /** Whether the program's name starts like this. */

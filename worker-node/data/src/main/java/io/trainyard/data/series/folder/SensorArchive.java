@@ -3,6 +3,7 @@ package io.trainyard.data.series.folder;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.Unpacker;
@@ -136,7 +137,7 @@ public final class SensorArchive implements Closeable {
       String path = group.path().whole();
       visitor.recording(path.isEmpty() ? files.name() : outer + Words.safe(path), place, sensors);
     } finally {
-      Files.deleteIfExists(copy);
+      PatientFiles.delete(copy);
     }
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.data.series.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
@@ -133,7 +134,7 @@ final class SensorFiles implements Closeable {
       }
       return Optional.empty();
     } finally {
-      Files.deleteIfExists(copy);
+      PatientFiles.delete(copy);
     }
   }
 

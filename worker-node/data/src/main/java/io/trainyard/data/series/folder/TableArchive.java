@@ -2,6 +2,7 @@ package io.trainyard.data.series.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
@@ -189,7 +190,7 @@ public final class TableArchive implements Closeable {
         visitor.visit(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
       }
     } finally {
-      Files.deleteIfExists(copy);
+      PatientFiles.delete(copy);
     }
   }
 

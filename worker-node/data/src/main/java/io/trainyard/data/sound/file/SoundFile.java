@@ -5,6 +5,7 @@ import static io.trainyard.contract.dataset.SoundPreparation.RATE;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.InstallCommand;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -188,7 +189,7 @@ public final class SoundFile {
       }
       throw unconverted(needsFfmpeg);
     } finally {
-      ConverterProgram.delete(folder);
+      PatientFiles.deleteTree(folder);
     }
   }
 

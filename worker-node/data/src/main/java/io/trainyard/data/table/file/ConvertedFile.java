@@ -1,5 +1,6 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ArffFile;
@@ -122,7 +123,7 @@ record ConvertedFile(
     try {
       return new ConvertedFile(text, origin, true, conversion.write(text), List.of());
     } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(text);
+      PatientFiles.delete(text);
       throw e;
     }
   }
@@ -190,7 +191,7 @@ record ConvertedFile(
         out.write(buffer, 0, read);
       }
     } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(text);
+      PatientFiles.delete(text);
       throw e;
     }
     boolean kept = false;
@@ -201,7 +202,7 @@ record ConvertedFile(
       return table;
     } finally {
       if (!kept) {
-        Files.deleteIfExists(text);
+        PatientFiles.delete(text);
       }
     }
   }
@@ -217,7 +218,7 @@ record ConvertedFile(
   @Override
   public void close() throws IOException {
     if (temporary) {
-      Files.deleteIfExists(path);
+      PatientFiles.delete(path);
     }
   }
 }

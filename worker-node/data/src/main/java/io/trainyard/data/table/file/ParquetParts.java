@@ -2,6 +2,7 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
@@ -89,7 +90,7 @@ public final class ParquetParts {
       List<Part> parts = parts().stream().map(entry -> part(entry, copy)).toList();
       return ConvertedFile.ofParquet(zip.file(), parts, folder);
     } finally {
-      Files.deleteIfExists(copy);
+      PatientFiles.delete(copy);
     }
   }
 

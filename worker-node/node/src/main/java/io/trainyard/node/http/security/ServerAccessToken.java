@@ -2,11 +2,12 @@ package io.trainyard.node.http.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.OwnerOnly;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -50,7 +51,7 @@ public final class ServerAccessToken {
     new SecureRandom().nextBytes(random);
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
     if (writeOwnerOnly(file, secret + "\n")) {
-      Files.deleteIfExists(headerFile);
+      PatientFiles.delete(headerFile);
       writeOwnerOnly(headerFile, "Authorization: " + SCHEME + secret + "\n");
     }
   }
@@ -61,16 +62,14 @@ public final class ServerAccessToken {
     Files.createDirectories(folder);
     Path draft = Files.createTempFile(folder, ".secret", null);
     try {
-      if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
-      }
+      OwnerOnly.restrict(draft);
       Files.writeString(draft, text);
       Files.createLink(file, draft);
       return true;
     } catch (FileAlreadyExistsException e) {
       return false;
     } finally {
-      Files.delete(draft);
+      PatientFiles.delete(draft);
     }
   }
 

@@ -3,11 +3,10 @@ package io.trainyard.node.http.upload;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -89,11 +88,8 @@ public final class UploadTempFolder {
 
   /** Deletes the folder of a request. Files that remain are deleted at the next start. */
   void delete(Path upload) {
-    try (Stream<Path> files = Files.walk(upload)) {
-      List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-      for (Path file : deepestFirst) {
-        Files.deleteIfExists(file);
-      }
+    try {
+      PatientFiles.deleteTree(upload);
     } catch (IOException e) {
       LOG.atWarn().addKeyValue("folder", upload).setCause(e).log("Cannot delete uploaded files");
     }

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.model.ModelFile;
@@ -59,7 +60,7 @@ public final class StoredModelLoader {
           ? Optional.of(read(reference, copy, makeRoom))
           : Optional.empty();
     } finally {
-      Files.delete(copy);
+      PatientFiles.delete(copy);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.data.kind.Item;
@@ -49,8 +50,8 @@ final class WholeTableAnswers implements WholeTables.Answers {
       kind.answer(model, new DatasetFile(rows, ROWS), scratch, this);
       return notes;
     } finally {
-      Files.deleteIfExists(rows);
-      Files.delete(scratch);
+      PatientFiles.delete(rows);
+      PatientFiles.delete(scratch);
     }
   }
 

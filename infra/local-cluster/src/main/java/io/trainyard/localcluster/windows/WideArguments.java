@@ -1,0 +1,23 @@
+package io.trainyard.localcluster.windows;
+
+import java.util.List;
+
+/**
+ * The arguments as they were typed. Java's launcher on Windows replaces letters outside the code
+ * page by similar ones or by {@code ?}, and then takes that for a wildcard.
+ */
+public final class WideArguments {
+  private WideArguments() {}
+
+  /** Returns the given ones on other systems, and if the command line does not name the class. */
+  public static String[] of(Class<?> main, String[] given) {
+    return given.length > 0 && Kernel32.isAvailable()
+        ? after(main.getName(), Kernel32.commandLine(), given)
+        : given;
+  }
+
+  static String[] after(String main, List<String> line, String[] given) {
+    int at = line.indexOf(main);
+    return at < 0 ? given : line.subList(at + 1, line.size()).toArray(String[]::new);
+  }
+}

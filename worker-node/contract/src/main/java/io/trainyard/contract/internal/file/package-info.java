@@ -1,0 +1,5 @@
+/** Files that behave alike on all systems. It is no part of the released API. */
+@NullMarked
+package io.trainyard.contract.internal.file;
+
+import org.jspecify.annotations.NullMarked;
