@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
 import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
+import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +31,8 @@ final class MathsLibraryCheck {
   }
 
   List<DoctorFinding> examine() throws IOException {
-    Path scratch = Files.createTempDirectory(launch.home().folder(), "doctor");
+    Path scratch =
+        Files.createTempDirectory(NativeFolder.insteadOf(launch.home().folder()), "doctor");
     try {
       List<String> command = launch.command(scratch);
       return judge(

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.doctor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ record TrialProcess(List<String> command, Path folder, Map<String, String> envir
     } catch (IOException e) {
       return new Outcome(Outcome.NOT_STARTED, String.valueOf(e.getMessage()));
     } finally {
-      Files.delete(output);
+      PatientFiles.delete(output);
     }
   }
 
