@@ -1,15 +1,21 @@
 @echo off
 rem Starts the Trainyard installation that contains this script.
-setlocal
-set "TY_HOME=%~dp0.."
-set "TY_JAVA=java"
-if defined JAVA_HOME set "TY_JAVA=%JAVA_HOME%\bin\java"
+setlocal DisableDelayedExpansion
+for %%f in ("%~dp0..") do set "TY_HOME=%%~ff"
 rem An installation package contains its own Java.
-if exist "%TY_HOME%\..\runtime\bin\java.exe" set "TY_JAVA=%TY_HOME%\..\runtime\bin\java"
-"%TY_JAVA%" -version 2>&1 | findstr /r /c:"version .1[7-9]" /c:"version .[2-9][0-9]" >nul
-if errorlevel 1 (
-  echo Trainyard needs Java 17 or later: install a JDK and set JAVA_HOME to it. 1>&2
-  exit /b 1
-)
-"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Djdk.console=java.base -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main %*
+for %%f in ("%~dp0..\..") do set "TY_JAVA=%%~ff\runtime\bin\java.exe"
+if not defined TRAINYARD_JAVA if exist "%TY_JAVA%" goto start
+
+set "TY_JAVA=java"
+if defined JAVA_HOME set "TY_JAVA=%JAVA_HOME%\bin\java.exe"
+if defined TRAINYARD_JAVA set "TY_JAVA=%TRAINYARD_JAVA%"
+rem This only loads the main class, which an older Java cannot.
+"%TY_JAVA%" --dry-run -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main >nul 2>nul
+if "%errorlevel%"=="0" goto start
+echo Trainyard needs Java 17 or later, and "%TY_JAVA%" is missing or older: install a JDK and set JAVA_HOME to it. 1>&2
+exit /b 1
+
+:start
+rem With jdk.console, Java 22 and later tell a terminal from a file as Java 17 does.
+"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx256m -Djdk.console=java.base --enable-native-access=ALL-UNNAMED -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main %*
 exit /b %errorlevel%
