@@ -14,11 +14,15 @@
   <description>Installation packages that include Java. Built only with -Pinstaller, see docs/install.md.</description>
 
   <properties>
+    <!-- The JDK of the package. With -Pwindows on Linux: one for Windows, see try-windows.sh. -->
+    <jdk>${java.home}</jdk>
+    <windows>${project.build.directory}/windows</windows>
     <runtime>${project.build.directory}/runtime</runtime>
     <image>${project.build.directory}/image</image>
     <packages>${project.build.directory}/packages</packages>
     <icon>${project.basedir}/src/icon/trainyard</icon>
     <unrehearsed>false</unrehearsed>
+    <window.without>none</window.without>
     <version.pattern>-.*</version.pattern>
     <version.replacement/>
     <!-- The program's folder in an application image, which depends on the operating system. -->
@@ -148,6 +152,9 @@
                 <fileset>
                   <directory>${project.build.directory}/window</directory>
                 </fileset>
+                <fileset>
+                  <directory>${windows}</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -168,46 +175,14 @@
               <resources>
                 <resource>
                   <directory>../infra/distribution/target/trainyard/lib/desktop</directory>
+                  <excludes>
+                    <exclude>${window.without}</exclude>
+                  </excludes>
+                </resource>
+                <resource>
+                  <directory>${windows}/lib/desktop</directory>
                 </resource>
               </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.panteleyev</groupId>
-        <artifactId>jpackage-maven-plugin</artifactId>
-        <version>1.8.0</version>
-        <configuration>
-          <name>Trainyard</name>
-          <vendor>Trainyard</vendor>
-          <description>Trains deep-learning models on a cluster of workers</description>
-        </configuration>
-        <executions>
-          <execution>
-            <id>image</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>jpackage</goal>
-            </goals>
-            <configuration>
-              <type>APP_IMAGE</type>
-              <appVersion>${package.version}</appVersion>
-              <icon>${image.icon}</icon>
-              <destination>${image}</destination>
-              <input>${project.build.directory}/window</input>
-              <mainJar>lib/desktop/desktop-${project.version}.jar</mainJar>
-              <mainClass>io.trainyard.desktop.DesktopMain</mainClass>
-              <javaOptions>
-                <!-- As in DesktopCommand. -->
-                <option>-Xms192m</option>
-                <option>-Xmx768m</option>
-                <option>-XX:TieredStopAtLevel=1</option>
-                <option>-XX:+UseSerialGC</option>
-                <option>-XX:-UsePerfData</option>
-                <option>-Dlogback.configurationFile=desktop-logback.xml</option>
-              </javaOptions>
-              <runtimeImage>${runtime}</runtimeImage>
             </configuration>
           </execution>
         </executions>
@@ -224,17 +199,40 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.home}/bin/jlink</executable>
+              <executable>${jdk}/bin/jlink</executable>
               <arguments>
-                <argument>--output</argument>
-                <argument>${runtime}</argument>
-                <argument>--add-modules</argument>
-                <argument>${runtime.modules}${runtime.ofSystem}</argument>
+                <argument>--output</argument><argument>${runtime}</argument>
+                <argument>--add-modules</argument><argument>${runtime.modules}${runtime.ofSystem}</argument>
                 <argument>--strip-debug</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>
                 <argument>--generate-cds-archive</argument>
                 <argument>--include-locales=en,de</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>image</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${jdk}/bin/jpackage</executable>
+              <arguments>
+                <argument>--type</argument><argument>app-image</argument>
+                <argument>--name</argument><argument>Trainyard</argument>
+                <argument>--vendor</argument><argument>Trainyard</argument>
+                <argument>--description</argument><argument>Trains deep-learning models on a cluster of workers</argument>
+                <argument>--app-version</argument><argument>${package.version}</argument>
+                <argument>--icon</argument><argument>${image.icon}</argument>
+                <argument>--dest</argument><argument>${image}</argument>
+                <argument>--runtime-image</argument><argument>${runtime}</argument>
+                <argument>--input</argument><argument>${project.build.directory}/window</argument>
+                <argument>--main-jar</argument><argument>lib/desktop/desktop-${project.version}.jar</argument>
+                <argument>--main-class</argument><argument>io.trainyard.desktop.DesktopMain</argument>
+                <!-- As in DesktopCommand. -->
+                <argument>--java-options</argument><argument>-Xms192m -Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED -Dlogback.configurationFile=desktop-logback.xml</argument>
               </arguments>
             </configuration>
           </execution>
@@ -255,6 +253,7 @@
                 <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${unrehearsed}</argument>
+                <argument>${jdk}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -273,6 +272,7 @@
                 <argument>${packages}</argument>
                 <argument>${image.app}</argument>
                 <argument>${project.version}</argument>
+                <argument>${jdk}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -288,6 +288,9 @@
         <os>
           <name>linux</name>
         </os>
+        <property>
+          <name>!jdk</name>
+        </property>
       </activation>
       <build>
         <plugins>
@@ -332,29 +335,197 @@
         <image.icon>${icon}.ico</image.icon>
         <!-- Reads the certificate authorities of Windows. -->
         <runtime.ofSystem>,jdk.crypto.mscapi</runtime.ofSystem>
+        <window.without>*-linux*.jar</window.without>
+        <conda.channel>https://conda.anaconda.org/conda-forge</conda.channel>
+        <!-- ONNX Runtime needs 14.40 or later. inside.json names the version, too. -->
+        <vc.package>vc14_runtime-14.51.36247-habf1de7_41</vc.package>
+        <vc.sha256>4e4cb599cdc41bf2109d1464c127b5bcbddf548ce3e322e612afb691338b48f8</vc.sha256>
+        <vcomp.package>vcomp14-14.51.36247-habf1de7_41</vcomp.package>
+        <vcomp.sha256>731e043390c9457299484d39e427221fc868a9249540a498a5a4f6456c7744d1</vcomp.sha256>
       </properties>
+      <dependencies>
+        <!-- The native libraries for Windows, which a build on Linux lacks. -->
+        <dependency>
+          <groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><version>${dl4j.version}</version><classifier>windows-x86_64</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.nd4j</groupId><artifactId>nd4j-native-preset</artifactId><version>${dl4j.version}</version><classifier>windows-x86_64</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.bytedeco</groupId><artifactId>openblas</artifactId><version>${openblas.version}</version><classifier>windows-x86_64</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.bytedeco</groupId><artifactId>javacpp</artifactId><version>${javacpp.version}</version><classifier>windows-x86_64</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>win</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>win</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>win</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-swing</artifactId><version>${openjfx.version}</version><classifier>win</classifier>
+          <scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.panteleyev</groupId>
-            <artifactId>jpackage-maven-plugin</artifactId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>msi</id>
-                <phase>package</phase>
+                <id>node</id>
+                <phase>generate-resources</phase>
                 <goals>
-                  <goal>jpackage</goal>
+                  <goal>copy-dependencies</goal>
                 </goals>
                 <configuration>
-                  <type>MSI</type>
-                  <appVersion>${package.version}</appVersion>
-                  <appImage>${image.root}</appImage>
-                  <destination>${packages}</destination>
-                  <winMenu>true</winMenu>
-                  <winMenuGroup>Trainyard</winMenuGroup>
-                  <winDirChooser>true</winDirChooser>
-                  <!-- The same for all versions, so that a newer version replaces an older one. -->
-                  <winUpgradeUuid>8f0d5f0e-5c0c-4a5e-9d0c-3b1f6f2f7a11</winUpgradeUuid>
+                  <includeClassifiers>windows-x86_64</includeClassifiers>
+                  <outputDirectory>${windows}/lib/node</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>desktop</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeClassifiers>win</includeClassifiers>
+                  <outputDirectory>${windows}/lib/desktop</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>lib</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>io.github.download-maven-plugin</groupId>
+            <artifactId>download-maven-plugin</artifactId>
+            <version>2.1.0</version>
+            <executions>
+              <execution>
+                <!-- Microsoft's Visual C++ runtime. A conda package is a zip with tars inside; the next steps find these in place, and only unpack them. -->
+                <id>vc</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>wget</goal>
+                </goals>
+                <configuration>
+                  <url>${conda.channel}/win-64/${vc.package}.conda</url>
+                  <sha256>${vc.sha256}</sha256>
+                  <outputFileName>vc.zip</outputFileName>
+                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
+                  <unpack>true</unpack>
+                </configuration>
+              </execution>
+              <execution>
+                <id>vc-files</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>wget</goal>
+                </goals>
+                <configuration>
+                  <url>${project.baseUri}target/windows/visual-cpp/pkg-${vc.package}.tar.zst</url>
+                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
+                  <skipCache>true</skipCache>
+                  <unpack>true</unpack>
+                </configuration>
+              </execution>
+              <execution>
+                <id>vc-licence</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>wget</goal>
+                </goals>
+                <configuration>
+                  <url>${project.baseUri}target/windows/visual-cpp/info-${vc.package}.tar.zst</url>
+                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
+                  <skipCache>true</skipCache>
+                  <unpack>true</unpack>
+                </configuration>
+              </execution>
+              <execution>
+                <id>vcomp</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>wget</goal>
+                </goals>
+                <configuration>
+                  <url>${conda.channel}/win-64/${vcomp.package}.conda</url>
+                  <sha256>${vcomp.sha256}</sha256>
+                  <outputFileName>vcomp.zip</outputFileName>
+                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
+                  <unpack>true</unpack>
+                </configuration>
+              </execution>
+              <execution>
+                <id>vcomp-files</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>wget</goal>
+                </goals>
+                <configuration>
+                  <url>${project.baseUri}target/windows/visual-cpp/pkg-${vcomp.package}.tar.zst</url>
+                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
+                  <skipCache>true</skipCache>
+                  <unpack>true</unpack>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${windows}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>windows</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>makensis</executable>
+                  <workingDirectory>${packages}</workingDirectory>
+                  <arguments>
+                    <argument>-V2</argument>
+                    <argument>-WX</argument>
+                    <argument>-INPUTCHARSET</argument>
+                    <argument>UTF8</argument>
+                    <argument>-DVERSION=${project.version}</argument>
+                    <argument>-DIMAGE=${project.build.directory}${file.separator}image${file.separator}Trainyard</argument>
+                    <argument>-DICON=${icon}.ico</argument>
+                    <argument>-DOUTPUT=${packages}/trainyard-${project.version}-windows.exe</argument>
+                    <argument>${project.basedir}${file.separator}src${file.separator}windows${file.separator}trainyard.nsi</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
@@ -379,20 +550,26 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.panteleyev</groupId>
-            <artifactId>jpackage-maven-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>dmg</id>
-                <phase>package</phase>
+                <phase>prepare-package</phase>
                 <goals>
-                  <goal>jpackage</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <type>DMG</type>
-                  <appVersion>${package.version}</appVersion>
-                  <appImage>${image.root}</appImage>
-                  <destination>${packages}</destination>
+                  <executable>${jdk}/bin/jpackage</executable>
+                  <arguments>
+                    <argument>--type</argument><argument>dmg</argument>
+                    <argument>--name</argument><argument>Trainyard</argument>
+                    <argument>--vendor</argument><argument>Trainyard</argument>
+                    <argument>--description</argument><argument>Trains deep-learning models on a cluster of workers</argument>
+                    <argument>--app-version</argument><argument>${package.version}</argument>
+                    <argument>--app-image</argument><argument>${image.root}</argument>
+                    <argument>--dest</argument><argument>${packages}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -416,6 +416,7 @@
       <id>installer</id>
       <properties>
         <unrehearsed>true</unrehearsed>
+        <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
     </profile>
   </profiles>

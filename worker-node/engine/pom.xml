@@ -148,6 +148,13 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- A package takes the bill of materials of the node, which hashes the same large jars. -->
+      <id>installer</id>
+      <properties>
+        <cyclonedx.skip>true</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
       <id>linux-x86_64</id>
       <activation>
         <os>
@@ -209,7 +216,8 @@
       </activation>
       <properties>
         <platform.natives>windows-x86_64</platform.natives>
-        <nd4j.natives>windows-x86_64-onednn</nd4j.natives>
+        <!-- Without oneDNN, which makes the library much larger. installer/pom.xml names the same one. -->
+        <nd4j.natives>windows-x86_64</nd4j.natives>
       </properties>
     </profile>
   </profiles>

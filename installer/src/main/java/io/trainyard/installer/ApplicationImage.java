@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * @param sources the root of the built source tree
  * @param app the image's folder for the program
  */
-record ApplicationImage(Path sources, Path app, String version, Instant modifiedTime) {
+record ApplicationImage(
+    Path sources, Path app, String version, Instant modifiedTime, PackagedJdk jdk) {
   /** The modules that have their own class path. */
   private static final List<String> MODULES =
       List.of(
@@ -28,6 +29,9 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
           "infra/services/kafka",
           "infra/services/cassandra",
           "infra/services/redis");
+
+  /** What the build has downloaded for Windows: {@code lib} and {@code visual-cpp}. */
+  private static final String FOR_WINDOWS = "installer/target/windows";
 
   private static final String FONTS =
       "desktop-app/src/main/resources/io/trainyard/desktop/theme/fonts";
@@ -44,13 +48,17 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
       Set.of("secrets", "mnist", ".env", "docker-compose.override.yml");
 
   /** Copies everything that the image lacks. Only the rehearsal is then missing. */
-  void fill(NativePlatform platform) throws IOException {
+  void fill() throws IOException {
+    NativePlatform platform = jdk.platform();
     Path distribution = sources.resolve("infra/distribution/target/trainyard");
     Set<String> without = new TreeSet<>(MADE_BY_REHEARSAL);
-    if (platform.system() == NativePlatform.Os.WINDOWS) {
+    if (isForWindows()) {
       without.addAll(NOT_ON_WINDOWS);
     }
     DirectoryTree.copy(distribution, app, without);
+    if (isForWindows()) {
+      adaptToWindows();
+    }
     if (platform.system() == NativePlatform.Os.LINUX) {
       copyCompose();
     }
@@ -61,6 +69,22 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
       new SlimJar(jar, platform).rewrite();
     }
     DirectoryTree.setModifiedTime(app, FileTime.from(modifiedTime));
+  }
+
+  boolean isForWindows() {
+    return jdk.platform().system() == NativePlatform.Os.WINDOWS;
+  }
+
+  /** The distribution may have been built on Linux, with the native libraries for that. */
+  private void adaptToWindows() throws IOException {
+    for (Path jar : jars()) {
+      if (jdk.platform().isJarOfOtherPlatform(jar.getFileName().toString())) {
+        Files.delete(jar);
+      }
+    }
+    Path downloads = sources.resolve(FOR_WINDOWS);
+    DirectoryTree.copy(downloads.resolve("lib"), app.resolve("lib"), Set.of());
+    new WindowsImage(app.resolve("..").normalize(), downloads.resolve("visual-cpp")).adapt();
   }
 
   /** The image of the nodes is built from the jars of this package, which are for Linux. */
@@ -96,13 +120,19 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
         }
       }
     }
-    List<Path> bills =
-        MODULES.stream().map(m -> sources.resolve(m).resolve("target/bom.json")).toList();
+    List<Path> bills = new ArrayList<>();
+    MODULES.forEach(module -> bills.add(sources.resolve(module).resolve("target/bom.json")));
+    if (isForWindows()) {
+      Path downloads = sources.resolve(FOR_WINDOWS);
+      bills.add(downloads.resolve("bom.json"));
+      notices.add(
+          "Visual C++ runtime",
+          Files.readString(downloads.resolve("visual-cpp/info/licenses/LICENSE.TXT")));
+    }
     BillOfMaterials bill = BillOfMaterials.of(bills, others, inside.resolve("inside.json"));
     bill.write(app.resolve("bill-of-materials.cdx.json"), version, modifiedTime.toString());
     notices.write(app.resolve("THIRD-PARTY-NOTICES.txt"), bill.parts().values());
-    SourceOffer offer =
-        new SourceOffer(version, SourceOffer.runtimeOfThisJava(), bill.parts().values());
+    SourceOffer offer = new SourceOffer(version, jdk.description(), bill.parts().values());
     Files.writeString(
         app.resolve(SourceOffer.FILE),
         offer.fill(Files.readString(inside.resolve(SourceOffer.FILE))));

@@ -5,18 +5,19 @@ import java.time.Instant;
 
 /**
  * Fills an application image. Arguments: the root of the source tree, the image's app folder, the
- * version, the modification time for all files, and whether to skip the rehearsal. Without the
- * rehearsal, the first start takes longer.
+ * version, the modification time for all files, whether to skip the rehearsal, and the JDK of the
+ * package. Without the rehearsal, the first start takes longer.
  */
 public final class ImageMain {
   private ImageMain() {}
 
   public static void main(String[] args) throws Exception {
+    PackagedJdk jdk = PackagedJdk.in(Path.of(args[5]));
     ApplicationImage image =
-        new ApplicationImage(Path.of(args[0]), Path.of(args[1]), args[2], Instant.parse(args[3]));
-    NativePlatform platform = NativePlatform.ofThisMachine();
-    image.fill(platform);
-    if (platform.system() == NativePlatform.Os.WINDOWS) {
+        new ApplicationImage(
+            Path.of(args[0]), Path.of(args[1]), args[2], Instant.parse(args[3]), jdk);
+    image.fill();
+    if (image.isForWindows()) {
       return;
     }
     image.addCompletion();

@@ -40,18 +40,28 @@ record NativePlatform(Os system, Cpu cpu) {
   private static final Pattern NATIVE =
       Pattern.compile(".*(\\.(so|dll|dylib|jnilib|a|exe)|\\.so\\.\\d+|/?redis-server-[^/]*)");
 
-  private static final Pattern DEBUG_SYMBOLS = Pattern.compile(".*(\\.dSYM/.*|\\.pdb)");
+  /** Debug symbols, and what only a linker reads. */
+  private static final Pattern FOR_DEVELOPERS =
+      Pattern.compile(".*(\\.dSYM/.*|\\.pdb|/windows-x86_64/.*\\.(obj|lib|exp))");
 
-  static NativePlatform ofThisMachine() {
-    String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    String arch = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
-    Os system = name.contains("mac") ? Os.MAC : name.contains("windows") ? Os.WINDOWS : Os.LINUX;
-    return new NativePlatform(system, arch.matches(Cpu.ARM_64.names) ? Cpu.ARM_64 : Cpu.X86_64);
+  /** Takes the names that the file {@code release} of a JDK has. */
+  static NativePlatform of(String systemName, String cpuName) {
+    String name = systemName.toLowerCase(Locale.ROOT);
+    Os system =
+        name.matches(Os.MAC.names)
+            ? Os.MAC
+            : name.matches(Os.WINDOWS.names) ? Os.WINDOWS : Os.LINUX;
+    return new NativePlatform(system, cpuName.matches(Cpu.ARM_64.names) ? Cpu.ARM_64 : Cpu.X86_64);
+  }
+
+  /** Whether the classifier of a jar names another platform. */
+  boolean isJarOfOtherPlatform(String name) {
+    return others().matcher(name).find();
   }
 
   /** Whether a jar entry is of no use on this platform. */
   boolean isUseless(String entry) {
-    return isForOtherPlatform(entry) || DEBUG_SYMBOLS.matcher(entry).matches();
+    return isForOtherPlatform(entry) || FOR_DEVELOPERS.matcher(entry).matches();
   }
 
   /** Whether a jar entry is native code for another platform. */

@@ -15,45 +15,43 @@ import java.util.Locale;
 
 /**
  * Adds the bill of materials, the source offer and the checksums to the packages. Arguments: the
- * folder with the packages, the image's app folder, the version.
+ * folder with the packages, the image's app folder, the version, the JDK of the package.
  */
 public final class PublishMain {
-  /** Part of the file names, because the packages of several systems are published together. */
-  private static final String SYSTEM =
-      NativePlatform.ofThisMachine().system().name().toLowerCase(Locale.ROOT);
-
-  private static final String SUMS = "SHA256SUMS-" + SYSTEM;
+  private static final String SUMS = "SHA256SUMS-";
 
   private PublishMain() {}
 
   public static void main(String[] args) throws Exception {
     Path packages = Path.of(args[0]);
+    // Part of the file names, because the packages of several systems are published together.
+    String system =
+        PackagedJdk.in(Path.of(args[3])).platform().system().name().toLowerCase(Locale.ROOT);
     Files.copy(
         Path.of(args[1], "bill-of-materials.cdx.json"),
-        packages.resolve("trainyard-" + args[2] + "-" + SYSTEM + ".cdx.json"),
+        packages.resolve("trainyard-" + args[2] + "-" + system + ".cdx.json"),
         StandardCopyOption.REPLACE_EXISTING);
     Files.copy(
         Path.of(args[1], SourceOffer.FILE),
-        packages.resolve("trainyard-" + args[2] + "-" + SYSTEM + "-" + SourceOffer.FILE),
+        packages.resolve("trainyard-" + args[2] + "-" + system + "-" + SourceOffer.FILE),
         StandardCopyOption.REPLACE_EXISTING);
     for (Path installer : files(packages)) {
-      String name = installer.getFileName().toString();
       // jpackage uses its own version number, which differs from ours on macOS.
-      if (name.endsWith(".dmg") || name.endsWith(".msi")) {
-        String ending = name.substring(name.lastIndexOf('.'));
-        Files.move(installer, packages.resolve("trainyard-" + args[2] + ending));
+      if (installer.toString().endsWith(".dmg")) {
+        Files.move(installer, packages.resolve("trainyard-" + args[2] + ".dmg"));
       }
     }
     StringBuilder sums = new StringBuilder();
     for (Path file : files(packages)) {
       sums.append(sha256(file)).append("  ").append(file.getFileName()).append('\n');
     }
-    Files.writeString(packages.resolve(SUMS), sums);
+    Files.writeString(packages.resolve(SUMS + system), sums);
   }
 
   private static List<Path> files(Path packages) throws IOException {
     return DirectoryTree.list(packages).stream()
-        .filter(file -> Files.isRegularFile(file) && !file.endsWith(SUMS))
+        .filter(
+            file -> Files.isRegularFile(file) && !file.getFileName().toString().startsWith(SUMS))
         .toList();
   }
 

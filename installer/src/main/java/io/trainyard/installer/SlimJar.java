@@ -13,7 +13,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Removes the native code of other platforms and debug symbols from a jar. Stores large libraries
- * uncompressed, because the package compresses them better: to half the size.
+ * uncompressed, because the package compresses them better: to half the size. The installer for
+ * Windows does not.
  */
 record SlimJar(Path jar, NativePlatform platform) {
   private static final long LARGE_BYTES = 8_000_000;
@@ -38,7 +39,7 @@ record SlimJar(Path jar, NativePlatform platform) {
     Files.move(slim, jar, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private static void copy(ZipFile source, ZipEntry entry, ZipOutputStream destination)
+  private void copy(ZipFile source, ZipEntry entry, ZipOutputStream destination)
       throws IOException {
     ZipEntry copy = new ZipEntry(entry.getName());
     copy.setTime(entry.getTime());
@@ -54,7 +55,9 @@ record SlimJar(Path jar, NativePlatform platform) {
     destination.closeEntry();
   }
 
-  private static boolean isLarge(ZipEntry entry) {
-    return entry.getSize() > LARGE_BYTES && NativePlatform.isNative(entry.getName());
+  private boolean isLarge(ZipEntry entry) {
+    return platform.system() != NativePlatform.Os.WINDOWS
+        && entry.getSize() > LARGE_BYTES
+        && NativePlatform.isNative(entry.getName());
   }
 }

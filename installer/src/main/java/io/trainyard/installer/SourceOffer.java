@@ -34,9 +34,4 @@ record SourceOffer(String version, String runtime, Collection<BomComponent> comp
         .replace("{runtime}", runtime)
         .replace("{components}", lines);
   }
-
-  /** The packages contain the Java that builds them. */
-  static String runtimeOfThisJava() {
-    return System.getProperty("java.vendor") + " " + Runtime.version();
-  }
 }

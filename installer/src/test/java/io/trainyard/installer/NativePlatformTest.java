@@ -3,6 +3,7 @@ package io.trainyard.installer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NativePlatformTest {
@@ -56,6 +57,7 @@ class NativePlatformTest {
         "ai/onnxruntime/native/osx-x64/libonnxruntime.dylib",
         "ai/onnxruntime/native/osx-aarch64/libonnxruntime.dylib.dSYM/Contents/Info.plist",
         "ai/onnxruntime/native/osx-aarch64/x.dylib.dSYM/Contents/Resources/DWARF/x.dylib",
+        "org/bytedeco/openblas/windows-x86_64/jniopenblas.obj",
         "native/lib/win-x86_64/cpu/libstdc++-6.dll"
       })
   void removesDebugSymbolsAndTheCodeOfOtherProcessors(String entry) {
@@ -66,5 +68,28 @@ class NativePlatformTest {
   @ValueSource(strings = {"jni/Darwin/libjffi-1.2.jnilib", "redis-server-6.2.6-v5-darwin-arm64"})
   void recognizesTheNamesOfOtherSystems(String entry) {
     assertThat(mac.isForOtherPlatform(entry)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux, x86_64, LINUX, X86_64",
+    "Darwin, aarch64, MAC, ARM_64",
+    "Windows, amd64, WINDOWS, X86_64"
+  })
+  void readsTheNamesOfAJdk(
+      String system, String cpu, NativePlatform.Os os, NativePlatform.Cpu kind) {
+    assertThat(NativePlatform.of(system, cpu)).isEqualTo(new NativePlatform(os, kind));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nd4j-native-1.0.0-M2.1-linux-x86_64-onednn.jar, true",
+    "javafx-base-21.0.12-linux.jar, true",
+    "nd4j-native-1.0.0-M2.1-windows-x86_64.jar, false",
+    "javafx-base-21.0.12-win.jar, false",
+    "jnr-x86asm-1.0.2.jar, false"
+  })
+  void knowsTheJarsThatWindowsCannotUse(String jar, boolean other) {
+    assertThat(NativePlatform.of("Windows", "x86_64").isJarOfOtherPlatform(jar)).isEqualTo(other);
   }
 }
