@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.install;
 
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
 import java.io.DataInputStream;

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * A folder for DLLs. A JVM on Windows loads these only if their path is in the
- * code page and has less than 260 characters. That of the package has UTF-8 as its code page.
+ * A folder for DLLs. A JVM on Windows loads these only if their path is in the code page and has
+ * less than 260 characters. That of the package has UTF-8 as its code page.
  */
 public final class NativeFolder {
   /** The maths library needs the rest of the 260. */

@@ -122,7 +122,10 @@ class GatewayTest {
           threads.submit(
               () -> {
                 Relay.abort(front.accept());
-                Relay.run(front.accept(), new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()), threads);
+                Relay.run(
+                    front.accept(),
+                    new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()),
+                    threads);
                 return true;
               });
 

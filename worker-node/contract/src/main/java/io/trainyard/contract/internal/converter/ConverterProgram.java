@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** An installed converter. It works in a private folder, and sees only file names of ours. */
 public record ConverterProgram(Path path) {
