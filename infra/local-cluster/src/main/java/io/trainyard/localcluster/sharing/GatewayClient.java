@@ -83,7 +83,13 @@ public final class GatewayClient {
       throw e;
     } catch (SocketException | SSLException | EOFException e) {
       // So does the first handshake, which a busy computer may not finish within that limit.
-      return send(request);
+      try {
+        return send(request);
+      } catch (GatewayRefusal refusal) {
+        // The first request may have used the token up.
+        e.addSuppressed(refusal);
+        throw e;
+      }
     }
   }
 

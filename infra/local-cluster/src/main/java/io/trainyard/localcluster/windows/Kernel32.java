@@ -39,12 +39,16 @@ public final class Kernel32 {
     }
   }
 
-  /** The words of the command line of this process, from the name of the program on. */
-  static List<String> commandLine() {
+  /** That of this process, from the name of the program on. */
+  static String commandLine() {
+    return pointer("GetCommandLineW").getWideString(0);
+  }
+
+  static List<String> words(String commandLine) {
     IntByReference count = new IntByReference();
     Pointer words =
         Function.getFunction("shell32", "CommandLineToArgvW")
-            .invokePointer(new Object[] {pointer("GetCommandLineW"), count});
+            .invokePointer(new Object[] {new WString(commandLine), count});
     return List.of(words.getWideStringArray(0, count.getValue()));
   }
 

@@ -1,5 +1,7 @@
 package io.trainyard.localcluster.windows;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
@@ -36,5 +38,15 @@ class CodePageTest {
     assertThat(WideArguments.after("a.Main", line, given))
         .containsExactly("predict", "данные.csv", "a.Main");
     assertThat(WideArguments.after("b.Main", line, given)).isSameAs(given);
+  }
+
+  @Test
+  void aQuotedFolderMayEndWithABackslash(@TempDir Path folder) {
+    String line = "java -cp \"lib\\*\" Main train \"" + folder + "%s\" --name \"a \\\"b\\\" c\"";
+
+    assertThat(WideArguments.closeFolders(line.formatted("\\"))).isEqualTo(line.formatted("\\\\"));
+    for (String end : List.of("", "\\\\", "-missing\\")) {
+      assertThat(WideArguments.closeFolders(line.formatted(end))).isEqualTo(line.formatted(end));
+    }
   }
 }

@@ -43,16 +43,17 @@ public final class OwnerOnly {
     return entry.build();
   }
 
-  /** What is made "as administrator" belongs to a group, which the user otherwise is not in. */
+  /** The owner may be another account, or a group if the file was made "as administrator". */
   private static UserPrincipal user(Path path) throws IOException {
     UserPrincipal owner = Files.getOwner(path);
-    if (!(owner instanceof GroupPrincipal)) {
+    String self = System.getenv("USERDOMAIN") + "\\" + System.getenv("USERNAME");
+    if (owner.getName().equalsIgnoreCase(self)) {
       return owner;
     }
     try {
       return path.getFileSystem()
           .getUserPrincipalLookupService()
-          .lookupPrincipalByName(System.getenv("USERDOMAIN") + "\\" + System.getenv("USERNAME"));
+          .lookupPrincipalByName(self);
     } catch (UserPrincipalNotFoundException e) {
       return owner;
     }
