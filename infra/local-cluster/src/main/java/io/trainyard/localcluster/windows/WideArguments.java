@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.windows;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.io.File;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The arguments as they were typed. Java's launcher on Windows replaces letters outside the code

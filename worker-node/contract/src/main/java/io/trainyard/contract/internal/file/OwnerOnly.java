@@ -8,7 +8,6 @@ import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
-import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
@@ -51,9 +50,7 @@ public final class OwnerOnly {
       return owner;
     }
     try {
-      return path.getFileSystem()
-          .getUserPrincipalLookupService()
-          .lookupPrincipalByName(self);
+      return path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(self);
     } catch (UserPrincipalNotFoundException e) {
       return owner;
     }
