@@ -5,6 +5,7 @@ setlocal DisableDelayedExpansion
 set "TY_ROOT=%~dp0"
 set "TY_BUILT=%~dp0infra\distribution\target\trainyard"
 set "TY_NETWORK=%USERPROFILE%\.m2\trainyard"
+if defined MAVEN_USER_HOME set "TY_NETWORK=%MAVEN_USER_HOME%\trainyard"
 
 set "TY_JDK="
 if defined JAVA_HOME call :accept "%JAVA_HOME%"
@@ -43,7 +44,9 @@ popd
 echo.>"%TY_BUILT%\..\built-%TY_COMMIT%"
 
 :run
-call "%TY_BUILT%\bin\trainyard.cmd" %*
+rem "call" expands its line twice. Only the second time brings the arguments, so that their percent signs stay.
+set TY_ARGUMENTS=%*
+call "%TY_BUILT%\bin\trainyard.cmd" %%TY_ARGUMENTS%%
 exit /b %errorlevel%
 
 :no_jdk

@@ -64,7 +64,9 @@ def write_rows():
 
 
 def doctor():
-    trainyard("doctor")
+    report = trainyard("doctor")
+    for line in ("XGBoost loads", "ONNX Runtime and the tokenizers load"):
+        check(line in report, f'the doctor does not say "{line}"')
 
 
 def table():

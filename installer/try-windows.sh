@@ -142,11 +142,17 @@ use() {
     python3 "$sources/installer/try-program.py" --steps "$1" --kill 'wine taskkill /f /pid' -- wine cmd /c trainyard)
 }
 
-is_running() { windows tasklist | grep -i 'java\|trainyard' >/dev/null; }
+is_running() {
+  # The tasklist of Wine 8 prints nothing. This list is in UTF-16.
+  windows wmic process get name | tr -d '\0' >"$work/processes" || fail "wmic"
+  grep -aqi 'java\|trainyard' "$work/processes"
+}
+
 has_content() { [ "$(import -window root png:- | identify -format %k -)" -gt 500 ]; }
 
 open_window() {
-  windows start /unix "$shortcut" >"$results/window.log" 2>&1
+  # Wine writes the target of a shortcut in its code page, so it cannot open that of this user.
+  (cd "$profile" && exec wine "$installed/Trainyard.exe") </dev/null >"$results/window.log" 2>&1 &
   await "the content of the window" has_content
   xdotool search --onlyvisible --name Trainyard >/dev/null || fail "no window is called Trainyard"
   import -window root "$results/window.png"
@@ -195,7 +201,7 @@ if [ "$scope" = core ]; then
   use table,kill
 else
   use doctor,table,kill,photos,forecast,texts,sounds
-  say "The window, from the Start menu"
+  say "The window"
   open_window
   say "Upgrade while the window is open"
   upgrade

@@ -49,6 +49,8 @@ LangString TooOld ${LANG_ENGLISH} "Trainyard needs Windows 10 or later with 64 b
 LangString TooOld ${LANG_GERMAN} "Trainyard braucht Windows 10 oder neuer mit 64 Bit."
 LangString Foreign ${LANG_ENGLISH} "$INSTDIR contains the files of another program. Choose another folder."
 LangString Foreign ${LANG_GERMAN} "$INSTDIR enthält die Dateien eines anderen Programms. Wählen Sie einen anderen Ordner."
+LangString Elsewhere ${LANG_ENGLISH} "Trainyard is not installed in $INSTDIR."
+LangString Elsewhere ${LANG_GERMAN} "Trainyard ist nicht in $INSTDIR installiert."
 LangString InUse ${LANG_ENGLISH} "Another program uses files in $INSTDIR. Close it, and try again."
 LangString InUse ${LANG_GERMAN} "Ein anderes Programm benutzt Dateien in $INSTDIR. Schließen Sie es, und versuchen Sie es noch einmal."
 LangString NoPath ${LANG_ENGLISH} "Your PATH could not be changed (error $1). The folder of the command is $INSTDIR\app\bin."
@@ -97,6 +99,14 @@ Function .onInit
     ${OrIf} ${FileExists} "$INSTDIR\runtime"
       !insertmacro Fail "$(Foreign)"
     ${EndIf}
+  ${EndIf}
+FunctionEnd
+
+; A copy of the uninstaller must not empty the folder in which it lies.
+Function un.onInit
+  ReadRegStr $0 HKCU "${ENTRY}" InstallLocation
+  ${If} $0 != $INSTDIR
+    !insertmacro Fail "$(Elsewhere)"
   ${EndIf}
 FunctionEnd
 
