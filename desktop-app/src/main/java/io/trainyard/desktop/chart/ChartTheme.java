@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import javafx.scene.text.FontSmoothingType;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.fx.ChartCanvas;
 
@@ -44,6 +45,8 @@ final class ChartTheme {
     canvas.setRangeZoomable(false);
     canvas.setTooltipEnabled(false);
     canvas.setMouseTransparent(true);
+    // JFreeChart asks for LCD text, which Windows without a graphics card omits on a clear ground.
+    canvas.getGraphicsContext2D().setFontSmoothingType(FontSmoothingType.GRAY);
     // The canvas restores its initial font after each drawing, but JFreeChart's bridge sets a font
     // only when it changes. With the same font from the start both agree.
     canvas
