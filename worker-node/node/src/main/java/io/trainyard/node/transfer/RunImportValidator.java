@@ -31,7 +31,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +46,7 @@ final class RunImportValidator {
 
   private final ExportReader export;
   private final Path scratch;
+  private int unpacked;
 
   /**
    * @param scratch folder in which one model at a time is unpacked
@@ -166,7 +166,8 @@ final class RunImportValidator {
   Path unpackBlob(String blob) {
     require(export.blobSize(blob) <= Integer.MAX_VALUE, "has a model of more than 2 GB");
     // On Windows, the name of an earlier copy is taken until its memory is collected.
-    Path copy = scratch.resolve("blob-" + UUID.randomUUID());
+    unpacked++;
+    Path copy = scratch.resolve("blob-" + unpacked);
     try (var out = Files.newOutputStream(copy)) {
       export.copyBlob(blob, out);
     } catch (IOException e) {

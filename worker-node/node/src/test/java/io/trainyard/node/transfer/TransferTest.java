@@ -170,7 +170,7 @@ class TransferTest {
   @Test
   void reportsAFailingDiskAsInsufficientStorage() throws IOException {
     Path file = export(RUN);
-    Files.createDirectory(folder.resolve("blob"));
+    Files.createDirectory(folder.resolve("blob-1"));
 
     assertThatThrownBy(() -> clusters.importFile(file))
         .isInstanceOfSatisfying(
