@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Uses an installed Trainyard as a new user would, on any system. Exits with 0 only if everything worked.
+"""Uses an installed Trainyard as a new user would. Exits with 0 only if everything worked.
 
 Usage: try-program.py [--steps table,kill,...] [--kill COMMAND] -- TRAINYARD...
 It writes its inputs into the working folder, and leaves Trainyard running.
@@ -34,7 +34,9 @@ def trainyard(*words, show=True):
     # Not a pipe, which stays open while a process that the command has started runs.
     with open("output.txt", "wb") as output:
         command = [*options.command, *words]
-        code = subprocess.call(command, stdin=subprocess.DEVNULL, stdout=output, timeout=LIMIT_SECONDS)
+        code = subprocess.call(
+            command, stdin=subprocess.DEVNULL, stdout=output, timeout=LIMIT_SECONDS
+        )
     text = Path("output.txt").read_text(encoding="utf-8", errors="replace")
     if show or code:
         print("$ trainyard", *words, "\n" + "\n".join(text.splitlines()[-30:]), flush=True)
@@ -59,7 +61,11 @@ def expect(answers, right):
 
 def write_rows():
     pairs = [(chance.randint(0, 100), chance.randint(0, 100)) for _ in range(200)]
-    write_table("данные ü.csv", ["a", "b", "size"], [(a, b, "groß" if a > 50 else "klein") for a, b in pairs])
+    write_table(
+        "данные ü.csv",
+        ["a", "b", "size"],
+        [(a, b, "groß" if a > 50 else "klein") for a, b in pairs],
+    )
     write_table("new rows.csv", ["a", "b"], [(95, 40), (5, 40)])
 
 
@@ -71,7 +77,9 @@ def doctor():
 
 def table():
     write_rows()
-    verdict = trainyard("train", "данные ü.csv", "--label", "size", "--folds", "2", "--epochs", "10")
+    verdict = trainyard(
+        "train", "данные ü.csv", "--label", "size", "--folds", "2", "--epochs", "10"
+    )
     check("boosted trees (weight" in " ".join(verdict.split()), "the model has no trees")
     expect(predict("new rows.csv"), ["groß", "klein"])
 
@@ -97,33 +105,52 @@ def kill():
         os.kill(worker, getattr(signal, "SIGKILL", signal.SIGTERM))
     trainyard("logs", "last", "--follow", show=False)
     run = json.loads(trainyard("show", "last", "--json", show=False))
-    check((run["state"], run["attempt"]) == ("SUCCEEDED", 2), f"attempt {run['attempt']} is {run['state']}")
+    check(
+        (run["state"], run["attempt"]) == ("SUCCEEDED", 2),
+        f"attempt {run['attempt']} is {run['state']}",
+    )
     expect(predict("new rows.csv"), ["groß", "klein"])
 
 
 def write_photo(path, kind):
     def chunk(name, data):
-        return struct.pack(">I", len(data)) + name + data + struct.pack(">I", zlib.crc32(name + data))
+        return (
+            struct.pack(">I", len(data)) + name + data + struct.pack(">I", zlib.crc32(name + data))
+        )
 
     width, shade = chance.randint(6, 14), chance.randint(150, 255)
     colour = bytes([shade, 30, 30] if kind == "stripes" else [30, 30, shade])
-    dark = [[(x // width + (y // width if kind == "squares" else 0)) % 2 for x in range(128)] for y in range(128)]
-    pixels = b"".join(b"\0" + b"".join(colour if dot else b"\xff\xff\xff" for dot in row) for row in dark)
+    dark = [
+        [(x // width + (y // width if kind == "squares" else 0)) % 2 for x in range(128)]
+        for y in range(128)
+    ]
+    pixels = b"".join(
+        b"\0" + b"".join(colour if dot else b"\xff\xff\xff" for dot in row) for row in dark
+    )
     header = chunk(b"IHDR", struct.pack(">IIBBBBB", 128, 128, 8, 2, 0, 0, 0))
-    path.write_bytes(b"\x89PNG\r\n\x1a\n" + header + chunk(b"IDAT", zlib.compress(pixels)) + chunk(b"IEND", b""))
+    path.write_bytes(
+        b"\x89PNG\r\n\x1a\n" + header + chunk(b"IDAT", zlib.compress(pixels)) + chunk(b"IEND", b"")
+    )
 
 
 def write_sound(path, kind):
     pitch = chance.uniform(300, 600) * 2 * math.pi / 16000
-    samples = [math.sin(pitch * i) if kind == "tone" else chance.uniform(-1, 1) for i in range(16000)]
+    samples = [
+        math.sin(pitch * i) if kind == "tone" else chance.uniform(-1, 1) for i in range(16000)
+    ]
     with wave.open(str(path), "wb") as file:
         file.setparams((1, 2, 16000, 0, "NONE", ""))
         file.writeframes(struct.pack("<16000h", *(int(9000 * sample) for sample in samples)))
 
 
 def write_text(path, kind):
-    words = {"food": "bread soup cheese apple rice cake salad", "sport": "football tennis goal match race team coach"}
-    path.write_text("We talked all evening about {}, {} and {}.".format(*chance.sample(words[kind].split(), 3)))
+    words = {
+        "food": "bread soup cheese apple rice cake salad",
+        "sport": "football tennis goal match race team coach",
+    }
+    path.write_text(
+        "We talked all evening about {}, {} and {}.".format(*chance.sample(words[kind].split(), 3))
+    )
 
 
 def learn_folder(name, ending, write, kinds, encoder):
@@ -151,7 +178,11 @@ def texts():
 def forecast():
     days = [datetime.date(2025, 1, 6) + datetime.timedelta(days) for days in range(140)]
     week = [100, 100, 100, 100, 100, 200, 200]
-    write_table("sales.csv", ["date", "sales"], [(day, week[day.weekday()] + chance.randint(-5, 5)) for day in days])
+    write_table(
+        "sales.csv",
+        ["date", "sales"],
+        [(day, week[day.weekday()] + chance.randint(-5, 5)) for day in days],
+    )
     trainyard("train", "sales.csv", "--label", "sales", "--horizon", "7")
     expect([round(float(value), -2) for value in predict()], week)
 
