@@ -40,6 +40,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private final RunReporter reporter;
   private final TrainingControl control;
   private final ValidationCurve curve = new ValidationCurve();
+  private final TrainingThreads threads = new TrainingThreads();
 
   EngineTrainingSession(
       AttemptSpec attemptSpec,
@@ -90,7 +91,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
 
   @Override
   public Duration cpuTime() {
-    return TrainingThreads.cpuTime();
+    return threads.cpuTime();
   }
 
   @Override

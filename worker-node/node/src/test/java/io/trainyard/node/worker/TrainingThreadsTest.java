@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 class TrainingThreadsTest {
   private static final Duration WORK = Duration.ofMillis(100);
 
+  private final TrainingThreads training = new TrainingThreads();
+
   @Test
   void countsTheTrainingThread() {
     CompletableFuture<Duration> counted =
@@ -21,6 +23,16 @@ class TrainingThreadsTest {
             task -> new Thread(task, TrainingThreads.RUN).start());
 
     assertThat(counted.join()).isGreaterThanOrEqualTo(WORK);
+  }
+
+  @Test
+  void keepsTheTimeOfAThreadThatHasEnded() throws InterruptedException {
+    Duration before = training.cpuTime();
+    Thread run = new Thread(() -> countedDuring(TrainingThreadsTest::compute), TrainingThreads.RUN);
+    run.start();
+    run.join();
+
+    assertThat(training.cpuTime().minus(before)).isGreaterThanOrEqualTo(WORK);
   }
 
   @Test
@@ -40,10 +52,10 @@ class TrainingThreadsTest {
     }
   }
 
-  private static Duration countedDuring(Runnable work) {
-    Duration before = TrainingThreads.cpuTime();
+  private Duration countedDuring(Runnable work) {
+    Duration before = training.cpuTime();
     work.run();
-    return TrainingThreads.cpuTime().minus(before);
+    return training.cpuTime().minus(before);
   }
 
   private static void compute() {
