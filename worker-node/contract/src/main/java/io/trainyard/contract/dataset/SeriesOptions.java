@@ -1,7 +1,6 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param joinFiles whether the tables of a folder are the sensors of one recording
  * @param horizon how many steps to forecast; with it, a table holds series whose next values are
  *     wanted
+ * @param reading null if none of these options is set; each of them asks for a forecast, too
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SeriesOptions(
@@ -25,11 +25,28 @@ public record SeriesOptions(
     @Nullable Integer window,
     @Nullable Integer stride,
     @Nullable Boolean joinFiles,
-    @Nullable Integer horizon) {
+    @Nullable Integer horizon,
+    @Nullable ReadingOptions reading) {
   public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
 
   /** Fewer steps show no course. */
   public static final int MIN_LENGTH = 5;
+
+  public SeriesOptions {
+    reading = ReadingOptions.NONE.equals(reading) ? null : reading;
+  }
+
+  /** Leaves it to the master how rows become series. */
+  public SeriesOptions(
+      @Nullable ReadAs as,
+      @Nullable String idColumn,
+      @Nullable String timeColumn,
+      @Nullable Integer window,
+      @Nullable Integer stride,
+      @Nullable Boolean joinFiles,
+      @Nullable Integer horizon) {
+    this(as, idColumn, timeColumn, window, stride, joinFiles, horizon, null);
+  }
 
   /** Asks for no forecast. */
   public SeriesOptions(
@@ -62,7 +79,11 @@ public record SeriesOptions(
    * Whether the user asks for recordings, with {@code as} or with an option that only they have.
    */
   public boolean wantsSeries() {
-    return horizon == null && (as == null ? !equals(NONE) : as == ReadAs.SERIES);
+    return !wantsForecast() && (as == null ? !equals(NONE) : as == ReadAs.SERIES);
+  }
+
+  public boolean wantsForecast() {
+    return horizon != null || (reading != null && as == null);
   }
 
   static SeriesOptions of(Map<String, String> fields) {
@@ -73,17 +94,21 @@ public record SeriesOptions(
         count("window", fields, "rows", MIN_LENGTH, SeriesPreparation.MAX_STEPS),
         count("stride", fields, "rows", 1, SeriesPreparation.MAX_STEPS),
         UploadOptions.truth("joinFiles", fields.get("joinFiles")),
-        count("horizon", fields, "steps", 1, ForecastPreparation.MAX_HORIZON));
+        count("horizon", fields, "steps", 1, ForecastPreparation.MAX_HORIZON),
+        ReadingOptions.of(fields));
   }
 
   void addTo(Map<String, String> fields) {
-    UploadOptions.put(fields, "as", as == null ? null : as.name().toLowerCase(Locale.ROOT));
+    UploadOptions.put(fields, "as", ReadingOptions.word(as));
     UploadOptions.put(fields, "idColumn", idColumn);
     UploadOptions.put(fields, "timeColumn", timeColumn);
     UploadOptions.put(fields, "window", window);
     UploadOptions.put(fields, "stride", stride);
     UploadOptions.put(fields, "joinFiles", joinFiles);
     UploadOptions.put(fields, "horizon", horizon);
+    if (reading != null) {
+      reading.addTo(fields);
+    }
   }
 
   private static @Nullable Integer count(

@@ -98,7 +98,12 @@ public record UploadOptions(
           "window",
           "stride",
           "joinFiles",
-          "horizon");
+          "horizon",
+          "every",
+          "combine",
+          "missing",
+          "holidays",
+          "keepPartial");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";

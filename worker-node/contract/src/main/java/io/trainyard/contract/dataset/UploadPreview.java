@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.contract.forecast.SeriesPreview;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param tagLabel set if the label is tags, each of which counts as a class
  * @param foldsLearnAll as in {@link DatasetView}
  * @param horizon set for a forecast, whose items are the examples for its network and not the rows
+ * @param series set for a forecast
  */
 public record UploadPreview(
     String kind,
@@ -43,7 +45,8 @@ public record UploadPreview(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Horizon horizon,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesPreview series) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -89,7 +92,8 @@ public record UploadPreview(
       @Nullable List<DataWarning> dataWarnings,
       @Nullable Boolean foldsLearnAll,
       @Nullable Horizon horizon,
-      @Nullable TagLabel tagLabel) {
+      @Nullable TagLabel tagLabel,
+      @Nullable SeriesPreview series) {
     this.kind = kind;
     this.itemShape = List.copyOf(itemShape);
     this.columns = List.copyOf(columns);
@@ -106,6 +110,45 @@ public record UploadPreview(
     this.foldsLearnAll = foldsLearnAll;
     this.horizon = horizon;
     this.tagLabel = tagLabel;
+    this.series = series;
+  }
+
+  /** Creates a preview without a sample of series. */
+  public UploadPreview(
+      String kind,
+      List<Integer> itemShape,
+      List<String> columns,
+      long items,
+      long testItems,
+      List<ClassCount> balance,
+      long faults,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      List<ItemSample> samples,
+      @Nullable List<ColumnPreview> tableColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable List<DataWarning> dataWarnings,
+      @Nullable Boolean foldsLearnAll,
+      @Nullable Horizon horizon,
+      @Nullable TagLabel tagLabel) {
+    this(
+        kind,
+        itemShape,
+        columns,
+        items,
+        testItems,
+        balance,
+        faults,
+        firstFaults,
+        warnings,
+        samples,
+        tableColumns,
+        numberLabel,
+        dataWarnings,
+        foldsLearnAll,
+        horizon,
+        tagLabel,
+        null);
   }
 
   /** Creates the preview of an upload that is no forecast. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sums whether the rows are events such as sales: those of one step are added up, and a step
  *     without any is 0. Otherwise they are averaged, and such a step is a gap
  * @param inputs the numbers that the other columns give
+ * @param reading decides instead of {@code sums}; null in what 0.3.0 has stored
  */
 public record ForecastSource(
     String timeColumn,
@@ -24,7 +25,8 @@ public record ForecastSource(
     List<String> idColumns,
     String label,
     boolean sums,
-    List<Input> inputs) {
+    List<Input> inputs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesReading reading) {
 
   public ForecastSource {
     Objects.requireNonNull(timeColumn);
@@ -33,6 +35,23 @@ public record ForecastSource(
     timeParts = List.copyOf(timeParts);
     idColumns = List.copyOf(idColumns);
     inputs = List.copyOf(inputs);
+  }
+
+  /** Creates a source that is read as 0.3.0 did. */
+  public ForecastSource(
+      String timeColumn,
+      List<String> timeParts,
+      NumericColumnFormat timeFormat,
+      List<String> idColumns,
+      String label,
+      boolean sums,
+      List<Input> inputs) {
+    this(timeColumn, timeParts, timeFormat, idColumns, label, sums, inputs, null);
+  }
+
+  /** The country whose public holidays count; null for none. */
+  public @Nullable String holidays() {
+    return reading == null ? null : reading.asked().holidays();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.trainyard.contract.forecast;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
@@ -17,8 +18,15 @@ import java.util.stream.IntStream;
  * @param count how many units a step has
  * @param anchor the unit, counted like {@link #unitsOf}, in which the index is 0
  * @param day for months: the day on which a step lies; 31 stands for the last one
+ * @param periods whether a time belongs to the step that began before it, as a receipt does to its
+ *     week, and not to the nearest one
  */
-public record TimeStep(Unit unit, int count, long anchor, int day) {
+public record TimeStep(
+    Unit unit,
+    int count,
+    long anchor,
+    int day,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean periods) {
   public static final int DAY_SECONDS = 24 * 60 * 60;
   public static final int LAST_DAY = 31;
 
@@ -41,6 +49,10 @@ public record TimeStep(Unit unit, int count, long anchor, int day) {
     }
   }
 
+  public TimeStep(Unit unit, int count, long anchor, int day) {
+    this(unit, count, anchor, day, false);
+  }
+
   /** The unit in which a time lies: seconds since 1970, or the plain number of a year or step. */
   public static long unitsOf(Unit unit, double time) {
     long days = (long) Math.floor(time / DAY_SECONDS);
@@ -57,9 +69,9 @@ public record TimeStep(Unit unit, int count, long anchor, int day) {
     };
   }
 
-  /** The index of the step that is nearest to a time. */
+  /** The index of the step to which a time belongs. */
   public long indexOf(double time) {
-    return Math.floorDiv(unitsOf(unit, time) - anchor + count / 2, count);
+    return Math.floorDiv(unitsOf(unit, time) - anchor + (periods ? 0 : count / 2), count);
   }
 
   /** Empty for years and numbers. */

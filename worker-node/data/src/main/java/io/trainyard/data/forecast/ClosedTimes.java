@@ -1,0 +1,84 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the weekdays and hours that never have a row. Series have gaps there, so that no member
+ * learns them and no backtest counts them; their forecast is 0.
+ */
+public final class ClosedTimes {
+  private static final int WEEK_SECONDS = 7 * TimeStep.DAY_SECONDS;
+
+  /** How seldom an open time may stay without a row by chance. */
+  private static final double CHANCE = 0.001;
+
+  private static final int FEWEST_WEEKS = 3;
+
+  private ClosedTimes() {}
+
+  /** Tells by its index whether a time is closed for this series. */
+  public static LongPredicate of(Series series, ForecastPreparation model) {
+    SeriesReading reading = model.source().reading();
+    return of(series, model.step(), reading == null ? null : reading.closed());
+  }
+
+  /** One store may close on a day on which the others open. */
+  static LongPredicate of(Series series, TimeStep step, @Nullable List<Integer> ofAll) {
+    int week = week(step);
+    if (ofAll == null || week == 0) {
+      return time -> false;
+    }
+    BitSet closed = new BitSet();
+    ofAll.forEach(closed::set);
+    find(List.of(series), step).forEach(closed::set);
+    // A shop may have begun to open on Sundays.
+    for (long time = series.first(); time < series.end(); time++) {
+      if (!Float.isNaN(series.valueAt(time))) {
+        closed.clear(Math.floorMod(time, week));
+      }
+    }
+    return time -> closed.get(Math.floorMod(time, week));
+  }
+
+  /** See {@link SeriesReading#closed}. The series must still have their gaps. */
+  static List<Integer> find(List<Series> all, TimeStep step) {
+    int week = week(step);
+    if (week == 0 || all.stream().allMatch(one -> one.length() < (FEWEST_WEEKS - 1) * week)) {
+      return List.of();
+    }
+    long[] times = new long[week];
+    long[] values = new long[week];
+    for (Series one : all) {
+      for (long time = one.first(); time < one.end(); time++) {
+        times[Math.floorMod(time, week)]++;
+        values[Math.floorMod(time, week)] += Float.isNaN(one.valueAt(time)) ? 0 : 1;
+      }
+    }
+    long open = IntStream.range(0, week).mapToLong(at -> values[at] > 0 ? times[at] : 0).sum();
+    double empty = 1 - LongStream.of(values).sum() / (open + 1.0);
+    return IntStream.range(0, week)
+        .filter(at -> values[at] == 0 && Math.pow(empty, (double) times[at]) < CHANCE)
+        .boxed()
+        .toList();
+  }
+
+  /** The steps of a week; 0 unless they are days, or their parts of at least a minute. */
+  static int week(TimeStep step) {
+    return switch (step.unit()) {
+      case DAY -> step.count() == 1 ? 7 : 0;
+      case SECOND ->
+          step.count() >= 60 && TimeStep.DAY_SECONDS % step.count() == 0
+              ? WEEK_SECONDS / step.count()
+              : 0;
+      default -> 0;
+    };
+  }
+}
