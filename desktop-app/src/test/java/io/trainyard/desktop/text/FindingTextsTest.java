@@ -63,6 +63,10 @@ class FindingTextsTest {
       case WITHOUT_TREES -> of("weil der Worker XGBoost nicht laden konnte");
       case FORECAST_NO_BETTER -> of("Die Prognose ist nicht besser");
       case FORECAST_BARELY_BETTER -> of("Die Prognose ist nicht eindeutig besser");
+      case FORECAST_SHORT_HISTORY -> of("nur 200 Schritte. Mit 728", 200, 728);
+      case FORECAST_MOSTLY_CHANCE -> of("überwiegend Zufall");
+      case FORECAST_WITHOUT_PLANS -> of("Preise, Aktionen");
+      case FORECAST_SHOCK -> of("von 2019-10-01 bis 2021-03-01", "2019-10-01", "2021-03-01");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
     };
   }

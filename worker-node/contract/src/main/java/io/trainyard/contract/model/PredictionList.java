@@ -1,5 +1,6 @@
 package io.trainyard.contract.model;
 
+import io.trainyard.contract.forecast.ForecastTotal;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.contract.run.ModelType;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     were missing
  * @param milliseconds time the master took for all items
  * @param loaded whether the model was already in the master's memory
+ * @param totals of a forecast whose values add up, one for each series
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PredictionList(
@@ -28,16 +30,41 @@ public record PredictionList(
     int epoch,
     long iteration,
     double milliseconds,
-    boolean loaded) {
+    boolean loaded,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForecastTotal> totals) {
   /** With more items, a request must ask for an answer in CSV. */
   public static final int MAX_PREDICTIONS = 100_000;
 
   /** The header of an answer in CSV that holds this record as JSON, without predictions. */
   public static final String HEADER = "Trainyard-Predictions";
 
+  /** A header has little room, so it has only the first totals. */
+  public static final int TOTALS_IN_HEADER = 10;
+
   public PredictionList {
     predictions = List.copyOf(predictions);
     notes = List.copyOf(notes);
+    totals = totals == null ? List.of() : List.copyOf(totals);
+  }
+
+  /** Creates a list without totals. */
+  public PredictionList(
+      List<ItemPrediction> predictions,
+      List<String> notes,
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      Stage stage,
+      String blobId,
+      int epoch,
+      long iteration,
+      double milliseconds,
+      boolean loaded) {
+    this(predictions, notes, runId, runName, model, stage, blobId, epoch, iteration, milliseconds, loaded, List.of());
+  }
+
+  public PredictionList withTotals(List<ForecastTotal> sums) {
+    return new PredictionList(predictions, notes, runId, runName, model, stage, blobId, epoch, iteration, milliseconds, loaded, sums);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.trainyard.contract.score;
 
+import io.trainyard.contract.forecast.SeriesScore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param confusion of the items of the estimate
  * @param members the network and each kind of trees alone; empty for a model without trees
  * @param forecasts some series of a forecast to draw, the largest first
+ * @param series those that the backtests of a forecast have judged, the worst first
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -41,7 +43,8 @@ public record Assessment(
     @Nullable String verdict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberScore> members,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForecastChart> forecasts) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForecastChart> forecasts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SeriesScore> series) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -59,6 +62,25 @@ public record Assessment(
     confusion = confusion == null ? List.of() : List.copyOf(confusion);
     members = members == null ? List.of() : List.copyOf(members);
     forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
+    series = series == null ? List.of() : List.copyOf(series);
+  }
+
+  /** An assessment without the figures of single series. */
+  public Assessment(
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      List<ClassFigures> classes,
+      @Nullable ThresholdCurve curve,
+      List<NumberErrors.Point> points,
+      List<ColumnImportance> importance,
+      ItemPage mistakes,
+      ItemPage doubtfulLabels,
+      List<String> columns,
+      @Nullable String verdict,
+      List<ConfusionCell> confusion,
+      List<MemberScore> members,
+      List<ForecastChart> forecasts) {
+    this(estimate, findings, classes, curve, points, importance, mistakes, doubtfulLabels, columns, verdict, confusion, members, forecasts, List.of());
   }
 
   /** An assessment without a verdict and a confusion matrix. */
@@ -94,6 +116,16 @@ public record Assessment(
       List<Finding> findings,
       List<MemberScore> members,
       List<ForecastChart> charts) {
+    return ofForecast(estimate, findings, members, charts, List.of());
+  }
+
+  /** The same with the figures of single series. */
+  public static Assessment ofForecast(
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      List<MemberScore> members,
+      List<ForecastChart> charts,
+      List<SeriesScore> series) {
     return new Assessment(
         estimate,
         findings,
@@ -107,7 +139,8 @@ public record Assessment(
         null,
         List.of(),
         members,
-        charts);
+        charts,
+        series);
   }
 
   /**
@@ -186,6 +219,7 @@ public record Assessment(
         words,
         confusion,
         members,
-        forecasts);
+        forecasts,
+        series);
   }
 }

@@ -210,8 +210,14 @@ public record Estimate(
     return estimate == null || estimate.tags == null ? ScoreMetric.ACCURACY : ScoreMetric.F1;
   }
 
-  /** Whether even the bad end of the interval is better than guessing. */
+  /**
+   * Whether even the bad end of the interval is better than guessing. A forecast may also have
+   * shown it side by side with its baseline.
+   */
   public boolean beatsBaseline() {
+    if (span != null && span.details() != null && span.details().clearlyBetter()) {
+      return true;
+    }
     return score().metric().isShare() ? low > baseline : high < baseline;
   }
 

@@ -45,12 +45,20 @@ public enum FindingCode {
   WITHOUT_TREES,
   /** In its backtests, a forecast was off by at least as much as its baseline. */
   FORECAST_NO_BETTER,
-  /** It was off by less, but its interval includes the baseline. */
+  /** It was off by less, but chance can explain that. */
   FORECAST_BARELY_BETTER,
   /** (F1 of a learned item in percent, that of another). */
   OVERFITTING_TAGS,
   /** (a tag that is never found, its items). */
-  TAG_MISSED;
+  TAG_MISSED,
+  /** A forecast has not seen its longest season twice (steps of its history, steps for that). */
+  FORECAST_SHORT_HISTORY,
+  /** The error of a forecast is more than half of the values themselves. */
+  FORECAST_MOSTLY_CHANCE,
+  /** A forecast has no column that is known in advance. */
+  FORECAST_WITHOUT_PLANS,
+  /** The ranges leave out the backtests around a shock (first time, last time). */
+  FORECAST_SHOCK;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

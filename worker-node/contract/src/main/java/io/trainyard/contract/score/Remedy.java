@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * What to do about a finding, as a command or as the request behind a button.
  *
  * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code inspect}
- *     its mistakes, {@code add-data}, or {@code leave-out} columns. A newer node may send another
- *     one
+ *     its mistakes, {@code add-data}, {@code leave-out} columns, or {@code none} if the text says
+ *     all. A newer node may send another one
  * @param request the body for the route that continues, clones or submits a run; else empty
  */
 public record Remedy(String action, Map<String, Object> request) {
@@ -29,6 +29,8 @@ public record Remedy(String action, Map<String, Object> request) {
   public static final String INSPECT = "inspect";
   public static final String ADD_DATA = "add-data";
   public static final String LEAVE_OUT = "leave-out";
+
+  public static final String NONE = "none";
 
   private static final int ID_PREFIX = 12;
 
@@ -59,6 +61,10 @@ public record Remedy(String action, Map<String, Object> request) {
 
   public static Remedy inspect() {
     return new Remedy(INSPECT, Map.of());
+  }
+
+  public static Remedy none() {
+    return new Remedy(NONE, Map.of());
   }
 
   public static Remedy addData() {

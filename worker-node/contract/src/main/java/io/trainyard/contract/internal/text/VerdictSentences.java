@@ -22,9 +22,19 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
           + withFigures("verdict.expect.", estimate);
     }
     ForecastSpan span = estimate.span();
-    return span == null
-        ? withFigures("verdict.expect.", estimate)
-        : fill("verdict.expect.forecast", estimate, next(new Horizon(span.steps(), span.unit())));
+    return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
+  }
+
+  /** A model that 0.3.0 has stored keeps its verdict. */
+  private String expectation(Estimate estimate, ForecastSpan span) {
+    String next = next(new Horizon(span.steps(), span.unit()));
+    ForecastSpan.Details details = span.details();
+    if (details == null) {
+      return fill("verdict.expect.forecast", estimate, next);
+    }
+    SeriesSentences series = new SeriesSentences(sentences, locale);
+    String per = series.per(span.unit(), details.series(), details.share());
+    return fill("verdict.expect.eachStep", estimate, next, per);
   }
 
   /** "Always guessing gives 20 %.", and the score on changed data if that is better. */
@@ -44,11 +54,13 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
   /** "Always guessing", or "Repeating the last week". */
   public String baselineName(Estimate estimate) {
     ForecastSpan span = estimate.span();
-    return span == null
-        ? sentences.get("verdict.guessing")
-        : sentences
-            .find("forecast.repeating." + span.repeated())
-            .orElseGet(() -> sentences.get("forecast.repeating.season"));
+    return span == null ? sentences.get("verdict.guessing") : baselineName(span);
+  }
+
+  String baselineName(ForecastSpan span) {
+    return sentences
+        .find("forecast.repeating." + span.repeated())
+        .orElseGet(() -> sentences.get("forecast.repeating.season"));
   }
 
   /** On what the estimate rests. */
@@ -74,7 +86,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     return fill(prefix + estimate.score().metric().word(), estimate, "");
   }
 
-  private String fill(String key, Estimate estimate, String words) {
+  private String fill(String key, Estimate estimate, String... words) {
     RoundedEstimate rounded = estimate.rounded();
     Stream<String> figures =
         Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
