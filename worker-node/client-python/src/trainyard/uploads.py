@@ -23,7 +23,8 @@ Given = Data | frames.Convertible
 _FEW_NUMBERS = 5
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
-_PLAIN += ["join_files", "horizon"]
+_FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial"]
+_PLAIN += ["join_files", *_FORECAST]
 OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 
@@ -32,7 +33,8 @@ def add(rest: Rest, given: Given, name: str | None, options: Json) -> str:
     """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
     data: Data = frames.as_pandas(given)
     stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
-    if isinstance(data, pd.DataFrame) and ("horizon" in options or _is_one_series(data)):
+    forecast = any(name in options for name in _FORECAST)
+    if isinstance(data, pd.DataFrame) and (forecast or _is_one_series(data)):
         data = frames.with_times(data)
     newest, following = (name, name) if name else _versions(rest, stem)
     upload = _stage(rest, data, newest, options)

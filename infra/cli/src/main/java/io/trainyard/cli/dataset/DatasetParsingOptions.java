@@ -73,6 +73,36 @@ final class DatasetParsingOptions {
   private @Nullable String horizon;
 
   @Option(
+      names = "--every",
+      paramLabel = "hour|day|week|month|quarter",
+      descriptionKey = "dataset-parsing-options.every")
+  private @Nullable String every;
+
+  @Option(
+      names = "--combine",
+      paramLabel = "sum|mean|count|last",
+      descriptionKey = "dataset-parsing-options.combine")
+  private @Nullable String combine;
+
+  @Option(
+      names = "--missing",
+      paramLabel = "zero|unknown",
+      descriptionKey = "dataset-parsing-options.missing")
+  private @Nullable String missing;
+
+  @Option(
+      names = "--holidays",
+      paramLabel = "COUNTRY",
+      descriptionKey = "dataset-parsing-options.holidays")
+  private @Nullable String holidays;
+
+  @Option(
+      names = "--keep-partial",
+      negatable = true,
+      descriptionKey = "dataset-parsing-options.keep-partial")
+  private @Nullable Boolean keepPartial;
+
+  @Option(
       names = "--id-column",
       paramLabel = "COLUMN",
       descriptionKey = "dataset-parsing-options.id-column")
@@ -158,6 +188,11 @@ final class DatasetParsingOptions {
     put(fields, "seed", seed);
     put(fields, "as", as);
     put(fields, "horizon", horizon);
+    put(fields, "every", every);
+    put(fields, "combine", combine);
+    put(fields, "missing", missing);
+    put(fields, "holidays", holidays);
+    put(fields, "keepPartial", keepPartial == null ? null : keepPartial.toString());
     put(fields, "idColumn", idColumn);
     put(fields, "timeColumn", timeColumn);
     put(fields, "window", window);

@@ -53,6 +53,7 @@ final class UploadSummaryText {
     add("items", examples);
     add("test", "backtests on the latest values, which the network does not learn");
     add("label", preview.balance().get(0).name());
+    Optional.ofNullable(preview.series()).ifPresent(series -> add("series", series.sentence()));
   }
 
   private void itemsAndLabel() {

@@ -305,6 +305,7 @@ public enum ReasonCode {
   FORECAST_NO_TIMES,
   /** (horizon, values). */
   FORECAST_TOO_FAR,
+  FORECAST_TOO_FINE,
   /** (most rows, most series). */
   FORECAST_TOO_LARGE,
   /** (series, most steps). */

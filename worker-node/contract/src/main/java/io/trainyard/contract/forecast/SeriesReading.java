@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param gathered whether it is usual that a step has several rows
  * @param closed the steps of the week that have a row in no series, as remainders of their indices,
  *     rising. Null if no time counts as closed, as for a temperature
+ * @param parts null if the times of the rows are no finer than the step
  * @param unfinished the time of the last period, if that was left out
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -22,6 +23,7 @@ public record SeriesReading(
     ReadingOptions.Missing missing,
     boolean gathered,
     @Nullable List<Integer> closed,
+    @Nullable Parts parts,
     @Nullable String unfinished) {
 
   public SeriesReading {
@@ -29,5 +31,16 @@ public record SeriesReading(
     Objects.requireNonNull(combine);
     Objects.requireNonNull(missing);
     closed = closed == null ? null : List.copyOf(closed);
+  }
+
+  /**
+   * The parts of a period, such as the days of a month, which tell whether it is over.
+   *
+   * @param empty how often a part has no row, by the remainder of its index
+   */
+  public record Parts(TimeStep step, List<Float> empty) {}
+
+  public SeriesReading withUnfinished(@Nullable String time) {
+    return new SeriesReading(asked, combine, missing, gathered, closed, parts, time);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The regular times of a series, each of which has an index. Times are in UTC.
@@ -18,15 +19,15 @@ import java.util.stream.IntStream;
  * @param count how many units a step has
  * @param anchor the unit, counted like {@link #unitsOf}, in which the index is 0
  * @param day for months: the day on which a step lies; 31 stands for the last one
- * @param periods whether a time belongs to the step that began before it, as a receipt does to its
- *     week, and not to the nearest one
+ * @param periods true if a time belongs to the step that began before it, as a receipt does to its
+ *     week, and null if to the nearest one
  */
 public record TimeStep(
     Unit unit,
     int count,
     long anchor,
     int day,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean periods) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean periods) {
   public static final int DAY_SECONDS = 24 * 60 * 60;
   public static final int LAST_DAY = 31;
 
@@ -50,7 +51,7 @@ public record TimeStep(
   }
 
   public TimeStep(Unit unit, int count, long anchor, int day) {
-    this(unit, count, anchor, day, false);
+    this(unit, count, anchor, day, null);
   }
 
   /** The unit in which a time lies: seconds since 1970, or the plain number of a year or step. */
@@ -71,7 +72,8 @@ public record TimeStep(
 
   /** The index of the step to which a time belongs. */
   public long indexOf(double time) {
-    return Math.floorDiv(unitsOf(unit, time) - anchor + (periods ? 0 : count / 2), count);
+    return Math.floorDiv(
+        unitsOf(unit, time) - anchor + (Boolean.TRUE.equals(periods) ? 0 : count / 2), count);
   }
 
   /** Empty for years and numbers. */

@@ -5,9 +5,10 @@ import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ public final class ClosedTimes {
   /** How seldom an open time may stay without a row by chance. */
   private static final double CHANCE = 0.001;
 
-  private static final int FEWEST_WEEKS = 3;
+  private static final int FEWEST_WEEKS = 2;
 
   private ClosedTimes() {}
 
@@ -40,8 +41,9 @@ public final class ClosedTimes {
     ofAll.forEach(closed::set);
     find(List.of(series), step).forEach(closed::set);
     // A shop may have begun to open on Sundays.
-    for (long time = series.first(); time < series.end(); time++) {
-      if (!Float.isNaN(series.valueAt(time))) {
+    int[] lately = new int[week];
+    for (long time = series.end() - 4L * week; time < series.end(); time++) {
+      if (!Float.isNaN(series.valueAt(time)) && ++lately[Math.floorMod(time, week)] > 1) {
         closed.clear(Math.floorMod(time, week));
       }
     }
@@ -51,7 +53,7 @@ public final class ClosedTimes {
   /** See {@link SeriesReading#closed}. The series must still have their gaps. */
   static List<Integer> find(List<Series> all, TimeStep step) {
     int week = week(step);
-    if (week == 0 || all.stream().allMatch(one -> one.length() < (FEWEST_WEEKS - 1) * week)) {
+    if (week == 0 || all.stream().allMatch(one -> one.length() < FEWEST_WEEKS * week)) {
       return List.of();
     }
     long[] times = new long[week];
@@ -62,10 +64,20 @@ public final class ClosedTimes {
         values[Math.floorMod(time, week)] += Float.isNaN(one.valueAt(time)) ? 0 : 1;
       }
     }
-    long open = IntStream.range(0, week).mapToLong(at -> values[at] > 0 ? times[at] : 0).sum();
-    double empty = 1 - LongStream.of(values).sum() / (open + 1.0);
+    // A few Sundays of the year may be open.
+    IntPredicate rare = at -> values[at] <= (week == 7 ? times[at] / 10 : 0);
+    int[] open = IntStream.range(0, week).filter(rare.negate()).toArray();
+    double empty =
+        1
+            - IntStream.of(open).mapToDouble(at -> values[at]).sum()
+                / (IntStream.of(open).mapToDouble(at -> times[at]).sum() + 1);
+    // An hour that is empty on all seven days has seven times the evidence.
+    IntUnaryOperator days =
+        at ->
+            IntStream.range(0, 7).allMatch(day -> rare.test((at + day * week / 7) % week)) ? 7 : 1;
     return IntStream.range(0, week)
-        .filter(at -> values[at] == 0 && Math.pow(empty, (double) times[at]) < CHANCE)
+        .filter(at -> rare.test(at) && (values[at] == 0 || empty < 0.2))
+        .filter(at -> Math.pow(empty, (double) times[at] * days.applyAsInt(at)) < CHANCE)
         .boxed()
         .toList();
   }

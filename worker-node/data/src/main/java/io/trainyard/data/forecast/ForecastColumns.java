@@ -3,6 +3,8 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
@@ -12,6 +14,7 @@ import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +31,13 @@ import org.jspecify.annotations.Nullable;
  * The columns of a table that have the time, the label and the ids of its series.
  *
  * @param time one column, or those of {@link TimeParts}
+ * @param label null if the rows are counted
  */
 record ForecastColumns(
     TableHead head,
     List<TableColumn> time,
     NumericColumnFormat timeFormat,
-    TableColumn label,
+    @Nullable TableColumn label,
     List<TableColumn> ids) {
   /** With a unit at most: "time studied" and "year built" are properties of independent rows. */
   private static final Pattern TIME_NAME =
@@ -62,10 +67,45 @@ record ForecastColumns(
             ? timeFormat(head, time.get(0), options)
             : NumericColumnFormat.DATE_YEAR_FIRST;
     ToDoubleFunction<Row> times = times(time, format);
-    TableColumn label = label(head, options.label(), time, times, others);
+    ReadingOptions reading =
+        Objects.requireNonNullElse(options.series().reading(), ReadingOptions.NONE);
+    TableColumn label =
+        reading.combine() == Combine.COUNT
+            ? null
+            : label(
+                head,
+                options.label(),
+                time,
+                times,
+                others,
+                reading.combine() == null && isCrowded(head, times));
     others.remove(label);
     return new ForecastColumns(
         head, time, format, label, given.isEmpty() ? IdDetection.find(head, times, others) : given);
+  }
+
+  String labelName() {
+    return label == null ? "rows" : label.name();
+  }
+
+  /** Whether the first rows share their steps, as receipts do. */
+  private static boolean isCrowded(TableHead head, ToDoubleFunction<Row> time) throws IOException {
+    DoubleStream.Builder found = DoubleStream.builder();
+    try (DataRows rows = head.table().rows((line, cells) -> {})) {
+      Row row = new Row();
+      for (int i = 0; i < head.rows().size() && rows.read(row); i++) {
+        found.add(time.applyAsDouble(row));
+      }
+    }
+    double[] times =
+        found.build().filter(one -> Math.abs(one) < Observations.LATEST).sorted().toArray();
+    // Plain numbers, such as years, lie within the first days of 1970.
+    if (times.length == 0 || Math.abs(times[times.length - 1]) < 1e6) {
+      return false;
+    }
+    TimeStep step =
+        new StepDetection(List.of(DoubleStream.of(times).distinct().toArray())).ofDates();
+    return DoubleStream.of(times).mapToLong(step::indexOf).distinct().count() < 0.9 * times.length;
   }
 
   static ToDoubleFunction<Row> times(List<TableColumn> time, NumericColumnFormat format) {
@@ -126,18 +166,25 @@ record ForecastColumns(
         .toList();
   }
 
-  private static TableColumn label(
+  private static @Nullable TableColumn label(
       TableHead head,
       @Nullable String asked,
       List<TableColumn> time,
       ToDoubleFunction<Row> times,
-      List<TableColumn> others)
+      List<TableColumn> others,
+      boolean countable)
       throws IOException {
     List<TableColumn> numbers =
         new ArrayList<>(
             (asked == null ? others.stream() : Stream.of(named(head, "label", asked)))
                 .filter(column -> column.use() == ColumnUse.NUMBER && !time.contains(column))
                 .toList());
+    if (countable) {
+      boolean counter = numbers.removeIf(column -> LabelName.isCounter(head, column));
+      if (numbers.isEmpty() && (counter || asked == null)) {
+        return null;
+      }
+    }
     if (numbers.stream().anyMatch(column -> column.profile().varies())) {
       numbers.removeIf(column -> !column.profile().varies());
     }

@@ -57,7 +57,7 @@ public final class ForecastDetection {
   /** Throws INVALID_DATASET for a table of times and one number. */
   public static void refuseAsRecordings(TableHead head) throws IOException {
     if (isPlainSeries(head)) {
-      String label = ForecastColumns.of(head, UploadOptions.NONE).label().name();
+      String label = ForecastColumns.of(head, UploadOptions.NONE).labelName();
       throw DatasetErrors.invalidOption(
           "horizon", ReasonCode.FORECAST, head.table().text().name(), label);
     }

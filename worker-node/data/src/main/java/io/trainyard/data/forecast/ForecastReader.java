@@ -2,9 +2,12 @@ package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
@@ -16,7 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 
@@ -24,11 +27,6 @@ import java.util.stream.LongStream;
 public final class ForecastReader {
   /** The history of a model, in 32-bit numbers; the file of a model has room for twice as many. */
   private static final int MAX_STORED = 1_200_000;
-
-  /** Several of these at one time are measurements of the same thing, so they are not added up. */
-  private static final Pattern LEVEL_NAME =
-      Pattern.compile(
-          "(?iu).*(temp|price|preis|rate|ratio|humid|pressure|level|speed|percent|score|index|%).*");
 
   private final UploadOptions options;
   private final ForecastColumns columns;
@@ -60,30 +58,56 @@ public final class ForecastReader {
     StepDetection detection = new StepDetection(rows.timesOfSeries());
     TimeStep step =
         TimeCells.isNumber(columns.timeFormat()) ? ofNumbers(detection) : detection.ofDates();
-    SeriesGrid grid = new SeriesGrid(rows, step);
-    ForecastSource source = source(rows, grid);
-    List<Series> found = grid.series(source.sums());
-    List<Series> all = found.stream().filter(one -> one.length() > 0).toList();
+    SeriesGrid own = new SeriesGrid(rows, step);
+    ReadingDetection guess =
+        new ReadingDetection(rows, own, LabelName.of(columns.labelName()), asked());
+    TimeStep wanted = guess.step(detection);
+    SeriesGrid grid = wanted.equals(step) ? own : new SeriesGrid(rows, wanted);
+    int far = Objects.requireNonNullElse(options.series().horizon(), Integer.MAX_VALUE);
+    return dataset(
+        grid, MadeSeries.of(grid, guess.reading(grid), columns.labelName(), far, one -> one));
+  }
+
+  private ReadingOptions asked() {
+    ReadingOptions given =
+        Objects.requireNonNullElse(options.series().reading(), ReadingOptions.NONE);
+    return columns.label() != null
+        ? given
+        : new ReadingOptions(
+            given.every(), Combine.COUNT, given.missing(), given.holidays(), given.keepPartial());
+  }
+
+  private ParsedDataset dataset(SeriesGrid grid, MadeSeries made) {
+    TimeStep step = grid.step();
+    ForecastSource source = source(grid, made.reading());
+    List<Series> all = made.series().stream().filter(Series::hasValue).toList();
     int horizon = horizon(all, step);
+    List<Series> current = EndedSeries.of(all, step, made.reading(), horizon).current(all);
     int stored = storedSteps(all, source, horizon);
     List<Series> kept =
         all.stream().map(one -> one.before(one.end(), source, horizon, stored)).toList();
-    Examples examples = Examples.of(all, source, step, horizon, cutoff(all, kept, horizon, stored));
+    Examples examples =
+        Examples.of(all, source, step, horizon, cutoff(current, all, kept, horizon, stored));
     ForecastPreparation preparation =
         examples.preparation(kept.stream().map(Series::stored).toList());
-    List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, rows, grid));
-    notes.addAll(ForecastSummary.aboutShortSeries(found));
-    return new ForecastSummary(columns, preparation, all).dataset(examples, notes);
+    List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
+    notes.addAll(ForecastSummary.aboutSeries(made.series(), current));
+    return new ForecastSummary(columns, preparation, all)
+        .dataset(examples, notes, made.warnings(grid, source.label()));
   }
 
   /**
    * Without a backtest, a model would have neither verdict nor range. If series follow each other,
    * the usual cutoff can lie between them, so the longest one decides.
    */
-  private static long cutoff(List<Series> all, List<Series> kept, int horizon, int stored) {
+  private static long cutoff(
+      List<Series> current, List<Series> all, List<Series> kept, int horizon, int stored) {
     Series longest = all.stream().max(Comparator.comparingInt(Series::length)).orElseThrow();
+    boolean testable =
+        current.stream()
+            .anyMatch(one -> one.length() >= Math.max(Horizons.FEWEST_VALUES, 3 * horizon));
     return LongStream.of(
-            Horizons.cutoff(all, horizon, stored),
+            Horizons.cutoff(testable ? current : all, horizon, stored),
             Horizons.cutoff(List.of(longest), horizon, stored))
         .filter(cutoff -> kept.stream().anyMatch(one -> hasBacktest(one, cutoff, horizon)))
         .findFirst()
@@ -109,7 +133,7 @@ public final class ForecastReader {
     return new Observations.Layout(
         ForecastColumns.times(columns.time(), columns.timeFormat()),
         columns.ids().stream().map(TableColumn::index).toList(),
-        labelCell(columns.label()),
+        columns.label() == null ? Observations.Cell.ONE : labelCell(columns.label()),
         inputs.stream().map(input -> InputColumns.cell(input.column(), input.word())).toList());
   }
 
@@ -118,17 +142,17 @@ public final class ForecastReader {
     return InputColumns.cell(ListingColumns.asNumberLabel(label), null);
   }
 
-  private ForecastSource source(Observations rows, SeriesGrid grid) {
-    boolean events = 4 * grid.steps(values -> values > 1) > grid.steps(values -> values > 0);
+  private ForecastSource source(SeriesGrid grid, SeriesReading reading) {
     List<String> time = columns.time().stream().map(TableColumn::name).toList();
     return new ForecastSource(
         time.size() > 1 ? TimeParts.NAME : time.get(0),
         time.size() > 1 ? time : List.of(),
         columns.timeFormat(),
         columns.ids().stream().map(TableColumn::name).toList(),
-        columns.label().name(),
-        events && !LEVEL_NAME.matcher(columns.label().name()).matches(),
-        InputColumns.describe(inputs, rows, grid));
+        columns.labelName(),
+        reading.gathered() && reading.combine().addsUp(),
+        InputColumns.describe(inputs, grid.rows(), grid),
+        reading);
   }
 
   private int horizon(List<Series> all, TimeStep step) {

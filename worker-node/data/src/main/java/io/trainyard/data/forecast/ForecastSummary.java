@@ -2,9 +2,12 @@ package io.trainyard.data.forecast;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.Split;
@@ -18,14 +21,16 @@ import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says how a table of series was read. */
 record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, List<Series> series) {
   private static final int NAMED = 10;
 
-  ParsedDataset dataset(Examples examples, List<String> aboutValues) {
+  ParsedDataset dataset(Examples examples, List<String> aboutValues, List<DataWarning> guesses) {
     ForecastData data = new ForecastData(forecast);
     SplitAssignment splits = examples.splits();
     long tested = splits.size(Split.TEST);
@@ -46,7 +51,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
         notes(aboutValues),
         forecast,
         columns.head().columns().stream().map(this::preview).toList(),
-        new Arrangement(splits, Optional.empty(), List.of(), List.of(), List.of()),
+        new Arrangement(splits, Optional.empty(), List.of(), List.of(), guesses),
         () -> {});
   }
 
@@ -79,16 +84,18 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
   }
 
   /** What was done about rows that are missing, repeated or unreadable. */
-  static List<String> aboutRows(ForecastSource source, Observations rows, SeriesGrid grid) {
+  static List<String> aboutRows(ForecastSource source, SeriesGrid grid) {
     List<String> notes = new ArrayList<>();
+    Observations rows = grid.rows();
+    SeriesReading reading = source.reading();
     long repeated = grid.steps(values -> values > 1);
     long missing = grid.steps(values -> values == 0);
-    if (source.sums()) {
+    if (source.sums() && (reading == null || reading.asked().equals(ReadingOptions.NONE))) {
       notes.add(ImportNote.FORECAST_SUMS.sentence(source.label()));
-    } else if (repeated > 0) {
+    } else if (repeated > 0 && (reading == null || !reading.gathered())) {
       notes.add(ImportNote.FORECAST_MEANS.sentence(repeated));
     }
-    if (!source.sums() && missing > 0) {
+    if (reading == null && !source.sums() && missing > 0) {
       notes.add(ImportNote.FORECAST_GAPS.sentence(missing, grid.steps(values -> true)));
     }
     if (rows.skipped() > 0) {
@@ -103,22 +110,25 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
   }
 
   /** Names the series that get no forecast, or a rough one. */
-  static List<String> aboutShortSeries(List<Series> all) {
+  static List<String> aboutSeries(List<Series> all, List<Series> current) {
+    Set<List<String>> goOn = current.stream().map(Series::id).collect(Collectors.toSet());
     return Stream.of(
-            seriesNote(ImportNote.FORECAST_WITHOUT_VALUES, all, values -> values == 0),
+            seriesNote(ImportNote.FORECAST_WITHOUT_VALUES, all, one -> !one.hasValue()),
+            seriesNote(
+                ImportNote.FORECAST_ENDED, all, one -> one.hasValue() && !goOn.contains(one.id())),
             seriesNote(
                 ImportNote.FORECAST_FEW_VALUES,
-                all,
-                values -> values > 0 && values < Horizons.FEWEST_VALUES))
+                current,
+                one -> one.known().count() < Horizons.FEWEST_VALUES))
         .flatMap(Optional::stream)
         .toList();
   }
 
   private static Optional<String> seriesNote(
-      ImportNote note, List<Series> all, LongPredicate values) {
+      ImportNote note, List<Series> all, Predicate<Series> named) {
     List<String> names =
         all.stream()
-            .filter(one -> values.test(one.known().count()))
+            .filter(named)
             .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
             .toList();
     return names.isEmpty()

@@ -1,6 +1,7 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
@@ -42,6 +43,7 @@ final class IdDetection {
 
   private double rankLimit = Double.POSITIVE_INFINITY;
   private int rows;
+  private boolean wholeDays = true;
 
   private IdDetection(DoubleUnaryOperator rank) {
     this.rank = rank;
@@ -87,6 +89,7 @@ final class IdDetection {
         .computeIfAbsent(own, unused -> new ArrayList<>())
         .add(candidates.stream().map(one -> row.cell(one.index()).toString().strip()).toList());
     rows++;
+    wholeDays &= time % TimeStep.DAY_SECONDS == 0;
     if (rowsByRank.size() > TIMES || rows > MAX_ROWS) {
       rankLimit = rowsByRank.lastKey();
       rows -= rowsByRank.pollLastEntry().getValue().size();
@@ -115,7 +118,11 @@ final class IdDetection {
       }
     }
     int mostSeries = 3 * times.stream().mapToInt(List::size).max().orElse(1) / 2;
-    return distinct(set, times.stream().flatMap(List::stream)).skip(mostSeries).findAny().isEmpty();
+    long series = distinct(set, times.stream().flatMap(List::stream)).count();
+    // Slow products have rows on few days, but never two on one, as chance would give receipts.
+    long pairs = times.stream().mapToLong(one -> one.size() * (one.size() - 1L) / 2).sum();
+    return series <= mostSeries
+        || (wholeDays && repeated == 0 && 3 * series <= rows && pairs >= 5 * series);
   }
 
   private static Stream<List<String>> distinct(int set, Stream<List<String>> rows) {

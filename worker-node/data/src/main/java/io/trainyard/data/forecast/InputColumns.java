@@ -30,6 +30,9 @@ final class InputColumns {
     TableHead head = columns.head();
     List<String> quantities =
         new ListingColumns(head.table().layout(), head.table().profiles(), options).numbers();
+    // Millions of receipts leave room for fewer inputs.
+    long rows = Math.max(1, head.table().profiles().get(0).cells());
+    long room = Math.min(MAX_INPUTS, Observations.MAX_CELLS / rows - 4);
     List<Candidate> all = new ArrayList<>();
     for (TableColumn column : ForecastColumns.wanted(head, options)) {
       List<Candidate> own = of(column, quantities);
@@ -37,7 +40,7 @@ final class InputColumns {
           columns.time().contains(column)
               || column.equals(columns.label())
               || columns.ids().contains(column);
-      if (!taken && all.size() + own.size() <= MAX_INPUTS) {
+      if (!taken && all.size() + own.size() <= room) {
         all.addAll(own);
       }
     }

@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -21,10 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The series from which a model forecasts, and what a person should know about them.
@@ -56,24 +58,42 @@ public record NewerHistory(List<Series> series, List<String> notes) {
       SeriesGrid grid = new SeriesGrid(rows, model.step());
       Map<List<String>, Series> byId =
           own.stream().collect(Collectors.toMap(Series::id, one -> one, (one, again) -> one));
-      List<Series> joined =
-          grid.series(model.source().sums()).stream()
-              .map(given -> joined(given, byId.get(given.id()), model.source(), grid))
-              .toList();
-      return checked(model, joined, ForecastSummary.aboutRows(model.source(), rows, grid));
+      UnaryOperator<Series> withPast =
+          given -> Optional.ofNullable(byId.get(given.id())).map(given::after).orElse(given);
+      ForecastSource source = model.source();
+      List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
+      if (source.reading() == null) {
+        return checked(model, asReleased(grid, source.sums(), withPast, byId.keySet()), notes);
+      }
+      MadeSeries made =
+          MadeSeries.of(grid, source.reading(), source.label(), model.horizon(), withPast);
+      made.warnings(grid, source.label()).stream()
+          .filter(
+              warning ->
+                  warning.options().containsKey("keepPartial")
+                      || warning.options().containsValue("zero"))
+          .forEach(warning -> notes.add(warning.sentence()));
+      return checked(model, made.series(), notes);
     }
   }
 
-  private static Series joined(
-      Series given, @Nullable Series own, ForecastSource source, SeriesGrid grid) {
-    if (own == null) {
-      return given;
+  /** For models of 0.3.0: sums have zeros up to the end of the table, unless that is far. */
+  private static List<Series> asReleased(
+      SeriesGrid grid, boolean sums, UnaryOperator<Series> withPast, Set<List<String>> known) {
+    long start = grid.start();
+    long end = grid.end();
+    List<Series> all = new ArrayList<>();
+    for (Series given : grid.series(sums ? Combine.SUM : Combine.MEAN)) {
+      boolean padded = sums && end - given.end() + 1 < given.length();
+      Series joined = withPast.apply(given.withZeros(time -> sums, padded ? end : given.end()));
+      boolean goesOn =
+          sums
+              && known.contains(given.id())
+              && given.length() > 0
+              && end - joined.end() < joined.length();
+      all.add(goesOn ? joined.withZeros(time -> time >= start, end) : joined);
     }
-    Series joined = given.after(own);
-    // A product that has one receipt in a week of rows was not sold on the other days.
-    return source.sums() && given.length() > 0 && grid.end() - joined.end() < joined.length()
-        ? joined.withZeros(grid.start(), grid.end())
-        : joined;
+    return all;
   }
 
   private static Observations.Layout layout(ForecastSource source, ProfiledTable table) {
@@ -102,6 +122,9 @@ public record NewerHistory(List<Series> series, List<String> notes) {
   /** A table that only plans the inputs needs no label. */
   private static Observations.Cell label(
       ForecastSource source, ProfiledTable table, Function<String, TableColumn> needed) {
+    if (source.reading() != null && source.reading().combine() == Combine.COUNT) {
+      return Observations.Cell.ONE;
+    }
     if (find(table, source.label()).isEmpty() && !source.inputColumns(true).isEmpty()) {
       return new Observations.Cell(-1, text -> Double.NaN);
     }
@@ -128,18 +151,19 @@ public record NewerHistory(List<Series> series, List<String> notes) {
   private static NewerHistory checked(
       ForecastPreparation model, List<Series> all, List<String> aboutRows) {
     List<String> notes = new ArrayList<>(aboutRows);
-    List<Series> usable = all.stream().filter(one -> one.known().findAny().isPresent()).toList();
+    List<Series> usable = all.stream().filter(Series::hasValue).toList();
     if (usable.isEmpty()) {
       throw TrainyardException.of(
           ErrorCode.INVALID_ITEM,
           CodedReason.of(ReasonCode.FORECAST_NO_VALUES, model.source().label()));
     }
-    notes.addAll(ForecastSummary.aboutShortSeries(all));
-    List<String> unplanned = unplanned(model, usable);
+    List<Series> current = EndedSeries.current(usable, model);
+    notes.addAll(ForecastSummary.aboutSeries(all, current));
+    List<String> unplanned = unplanned(model, current);
     if (!unplanned.isEmpty()) {
       notes.add(ImportNote.FORECAST_INPUTS_MISSING.sentence(Words.some(unplanned, NAMED)));
     }
-    return new NewerHistory(usable, notes);
+    return new NewerHistory(current, notes);
   }
 
   /** The columns that should be known in advance, but end before the horizon does. */

@@ -29,7 +29,7 @@ final class Observations {
   private static final int ROWS_FOR_STEP = 300_000;
 
   /** Larger times, also plain numbers, are mistakes: the year 10,000 begins there. */
-  private static final double LATEST = 2.5e11;
+  static final double LATEST = 2.5e11;
 
   private final Map<List<String>, Integer> ids = new LinkedHashMap<>();
   private final double[] times;
@@ -47,6 +47,9 @@ final class Observations {
   record Layout(ToDoubleFunction<Row> time, List<Integer> ids, Cell label, List<Cell> inputs) {}
 
   record Cell(int column, CellParser parser) {
+    /** The label of rows that are counted. */
+    static final Cell ONE = new Cell(0, text -> 1);
+
     double of(Row row) {
       return column < 0 ? Double.NaN : parser.parse(row.cell(column));
     }
@@ -152,6 +155,13 @@ final class Observations {
 
   double time(int row) {
     return times[row];
+  }
+
+  /** Of the rows that have a value. */
+  DoubleStream valueTimes() {
+    return IntStream.range(0, rows)
+        .filter(row -> !Float.isNaN(values[row]))
+        .mapToDouble(this::time);
   }
 
   int series(int row) {

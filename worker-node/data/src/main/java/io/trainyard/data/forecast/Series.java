@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The values of one series at regular times, with NaN for a gap. Nobody changes the arrays.
@@ -90,13 +92,31 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, older.first, Arrays.copyOf(all, (int) (end - older.first)), joined);
   }
 
-  /** Ends at {@code end}, and has 0 instead of each gap from {@code start} on. */
-  Series withZeros(long start, long end) {
+  /** Ends at {@code end}, and has 0 instead of the gaps at these times. */
+  Series withZeros(LongPredicate times, long end) {
     float[] all = part(values, 0, end - first);
     for (int i = 0; i < all.length; i++) {
-      all[i] = first + i >= start && Float.isNaN(all[i]) ? 0 : all[i];
+      all[i] = Float.isNaN(all[i]) && times.test(first + i) ? 0 : all[i];
     }
     return new Series(id, first, all, inputs);
+  }
+
+  /** Without what lies before a time. */
+  Series from(long start) {
+    long cut = Math.max(0, start - first);
+    List<float[]> later = inputs.stream().map(input -> part(input, cut, input.length)).toList();
+    return new Series(id, first + cut, part(values, cut, values.length), later);
+  }
+
+  boolean hasValue() {
+    return known().findAny().isPresent();
+  }
+
+  /** How many open times have no value. */
+  long gaps(LongPredicate closed) {
+    return LongStream.range(first, end())
+        .filter(time -> Float.isNaN(valueAt(time)) && !closed.test(time))
+        .count();
   }
 
   /** The newer numbers from their position on, and the older ones wherever those have none. */

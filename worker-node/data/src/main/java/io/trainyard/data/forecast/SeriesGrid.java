@@ -1,9 +1,8 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
-import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.forecast.TimeStep;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -86,6 +85,21 @@ final class SeriesGrid {
     return Stream.of(counts).flatMapToInt(IntStream::of).filter(values).count();
   }
 
+  /** Whether the steps have different numbers of rows, unlike those of a few sensors. */
+  boolean rowsVary() {
+    long filled = steps(values -> values > 0);
+    long usual = Math.round((double) rows.rows() / filled);
+    return steps(values -> values == usual) < 0.8 * filled;
+  }
+
+  Observations rows() {
+    return rows;
+  }
+
+  TimeStep step() {
+    return step;
+  }
+
   /** Whether a row lies after the last value of its series. */
   boolean isFuture(int row) {
     return step.indexOf(rows.time(row)) > last[rows.series(row)];
@@ -107,47 +121,57 @@ final class SeriesGrid {
     return LongStream.of(last).max().orElseThrow() + 1;
   }
 
-  /** In the order of their first rows. See {@link ForecastSource#sums}. */
-  List<Series> series(boolean sums) {
-    float[][] values = merged(rows::value, last, sums);
+  /** In the order of their first rows. A step without a value is a gap. */
+  List<Series> series(Combine combine) {
+    float[][] values = merged(rows::value, last, combine);
     List<float[][]> inputs =
         IntStream.range(0, rows.inputs())
-            .mapToObj(input -> merged(row -> rows.input(input, row), lastRow, false))
+            .mapToObj(input -> merged(row -> rows.input(input, row), lastRow, Combine.MEAN))
             .toList();
-    long end = end();
     List<List<String>> ids = rows.ids();
-    List<Series> all = new ArrayList<>();
-    for (int i = 0; i < values.length; i++) {
-      int series = i;
-      // A product that was not sold lately still has its next days at the end of the table.
-      boolean padded = sums && values[i].length > 0 && end - last[i] < values[i].length;
-      float[] own = padded ? Arrays.copyOf(values[i], (int) (end - first[i])) : values[i];
-      all.add(
-          new Series(ids.get(i), first[i], own, inputs.stream().map(one -> one[series]).toList()));
-    }
-    return all;
+    return IntStream.range(0, values.length)
+        .mapToObj(
+            i ->
+                new Series(
+                    ids.get(i), first[i], values[i], inputs.stream().map(one -> one[i]).toList()))
+        .toList();
   }
 
-  private float[][] merged(IntToDoubleFunction cell, long[] until, boolean sums) {
+  private float[][] merged(IntToDoubleFunction cell, long[] until, Combine combine) {
     float[][] merged = new float[first.length][];
-    int[][] seen = new int[first.length][];
+    // How many rows a step has, or for the last value the time of that row.
+    double[][] seen = new double[first.length][];
     Arrays.setAll(merged, i -> new float[(int) (until[i] - first[i] + 1)]);
-    Arrays.setAll(seen, i -> new int[merged[i].length]);
+    Arrays.setAll(seen, i -> new double[merged[i].length]);
+    Stream.of(merged).forEach(one -> Arrays.fill(one, Float.NaN));
     for (int row = 0; row < rows.rows(); row++) {
-      int series = rows.series(row);
+      float[] own = merged[rows.series(row)];
       long at = position(row);
-      double number = cell.applyAsDouble(row);
-      if (at >= 0 && at < merged[series].length && !Double.isNaN(number)) {
-        merged[series][(int) at] += (float) number;
-        seen[series][(int) at]++;
+      float number = (float) cell.applyAsDouble(row);
+      if (at >= 0 && at < own.length && !Float.isNaN(number)) {
+        add(
+            own,
+            seen[rows.series(row)],
+            (int) at,
+            number,
+            combine == Combine.LAST ? rows.time(row) : Double.NaN);
       }
     }
-    for (int series = 0; !sums && series < merged.length; series++) {
+    for (int series = 0; combine == Combine.MEAN && series < merged.length; series++) {
       for (int at = 0; at < merged[series].length; at++) {
-        // Without a row, this is 0 / 0: the NaN of a gap.
-        merged[series][at] /= seen[series][at];
+        merged[series][at] /= (float) seen[series][at];
       }
     }
     return merged;
+  }
+
+  /** Adds a number up, or with a time keeps the latest. */
+  private static void add(float[] values, double[] seen, int at, float number, double time) {
+    if (Double.isNaN(time)) {
+      values[at] = seen[at]++ == 0 ? number : values[at] + number;
+    } else if (Float.isNaN(values[at]) || time >= seen[at]) {
+      values[at] = number;
+      seen[at] = time;
+    }
   }
 }

@@ -1,7 +1,10 @@
 package io.trainyard.data.forecast;
 
+import io.trainyard.contract.dataset.ReadingOptions.Every;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.forecast.TimeStep.Unit;
+import io.trainyard.data.staging.DatasetErrors;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -27,6 +30,7 @@ record StepDetection(List<double[]> times) {
   private static final double MONTH_DAYS = 30.44;
   private static final int SHORTEST_MONTH = 28;
   private static final int DAYS_WORTH_A_SERIES = 21;
+  private static final int FIRST_MONDAY = 4;
   private static final double MOST = 0.8;
 
   /** The steps in seconds at which clocks that run unevenly aim. */
@@ -78,16 +82,37 @@ record StepDetection(List<double[]> times) {
         && share(seconds, one -> one == median) > 0.5) {
       return step(Unit.SECOND, (int) Math.min(Integer.MAX_VALUE, median));
     }
-    DoubleSummaryStatistics range = all().summaryStatistics();
     return ROUND_STEPS.stream()
         .filter(step -> share(seconds, one -> Math.abs(one - step) <= step / 5) > MOST)
         .findFirst()
         .map(step -> new TimeStep(Unit.SECOND, step, 0, 1))
-        .orElseGet(
-            () ->
-                range.getMax() - range.getMin() >= DAYS_WORTH_A_SERIES * DAY
-                    ? step(Unit.DAY, 1)
-                    : new TimeStep(Unit.SECOND, HOUR, 0, 1));
+        .orElseGet(this::ofEvents);
+  }
+
+  TimeStep ofEvents() {
+    DoubleSummaryStatistics range = all().summaryStatistics();
+    return range.getMax() - range.getMin() >= DAYS_WORTH_A_SERIES * DAY
+        ? step(Unit.DAY, 1)
+        : new TimeStep(Unit.SECOND, HOUR, 0, 1, true);
+  }
+
+  /** Weeks begin on Monday. Throws INVALID_DATASET if the times are too coarse. */
+  TimeStep every(Every every, TimeStep own) {
+    TimeStep wanted =
+        switch (every) {
+          case HOUR -> new TimeStep(Unit.SECOND, HOUR, 0, 1, true);
+          case DAY -> new TimeStep(Unit.DAY, 1, 0, 1);
+          case WEEK -> new TimeStep(Unit.DAY, 7, FIRST_MONDAY, 1, true);
+          case MONTH -> new TimeStep(Unit.MONTH, 1, 0, 1);
+          case QUARTER -> new TimeStep(Unit.MONTH, 3, 0, 1, true);
+        };
+    if (own.timeAt(0).isEmpty()
+        || (own.unit() == Unit.MONTH
+            && (wanted.unit() != Unit.MONTH || own.count() > wanted.count()))
+        || (every == Every.HOUR && all().allMatch(time -> time % DAY == 0))) {
+      throw DatasetErrors.invalidOption("every", ReasonCode.FORECAST_TOO_FINE);
+    }
+    return own.word().equals(wanted.word()) ? own : wanted;
   }
 
   private TimeStep step(Unit unit, int count) {

@@ -16,7 +16,7 @@ public final class RecordingArchiveReader implements DataReader {
   @Override
   public boolean recognises(Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    if (options.series().as() == SeriesOptions.ReadAs.TABLE || options.series().horizon() != null) {
+    if (options.series().as() == SeriesOptions.ReadAs.TABLE || options.series().wantsForecast()) {
       return false;
     }
     Optional<SensorArchive> sensors =

@@ -42,7 +42,7 @@ public final class TableOrSeriesReader implements DataReader {
 
   /** The option must not be ignored, or the user would get classes instead of a forecast. */
   private static void refuseHorizon(UploadOptions options) {
-    if (options.series().horizon() != null) {
+    if (options.series().wantsForecast()) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_NEEDS_ONE_TABLE);
     }
   }
@@ -64,12 +64,12 @@ public final class TableOrSeriesReader implements DataReader {
 
   private static ParsedDataset read(Upload upload, ProfiledTable table) throws IOException {
     UploadOptions options = upload.options();
-    if (options.predict() == LabelKind.TAGS && options.series().horizon() == null) {
+    if (options.predict() == LabelKind.TAGS && !options.series().wantsForecast()) {
       return readRows(upload, table);
     }
     TableHead head = TableHead.of(table, options);
     boolean rowsWanted = options.series().as() == SeriesOptions.ReadAs.TABLE;
-    if (options.series().horizon() != null
+    if (options.series().wantsForecast()
         || (!rowsWanted && ForecastDetection.isPlainSeries(head))) {
       return ForecastReader.read(head, upload);
     }

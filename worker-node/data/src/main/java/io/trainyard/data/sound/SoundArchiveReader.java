@@ -37,7 +37,7 @@ public final class SoundArchiveReader implements DataReader {
   public boolean recognises(Upload upload) throws IOException {
     if (upload.sentAs() != Upload.SentAs.ARCHIVE
         || upload.options().series().wantsSeries()
-        || upload.options().series().horizon() != null) {
+        || upload.options().series().wantsForecast()) {
       return false;
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {

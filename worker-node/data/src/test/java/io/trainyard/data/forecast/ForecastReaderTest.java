@@ -101,7 +101,8 @@ class ForecastReaderTest extends ForecastFixture {
     ParsedDataset dataset = read(table, "horizon=7");
 
     assertThat(model(dataset).history()).hasSize(2);
-    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_FEW_VALUES.sentence("new"));
+    ImportNote note = start == 0 ? ImportNote.FORECAST_ENDED : ImportNote.FORECAST_FEW_VALUES;
+    assertThat(dataset.warnings()).contains(note.sentence("new"));
   }
 
   @ParameterizedTest

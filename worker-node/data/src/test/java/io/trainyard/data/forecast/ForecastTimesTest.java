@@ -143,7 +143,7 @@ class ForecastTimesTest extends ForecastFixture {
     ParsedDataset dataset = read(days(40).replaceAll("2024-01-1[0-2].*\n", ""));
 
     assertThat(first(model(dataset)).values()[9]).isNaN();
-    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_GAPS.sentence(3, 40));
+    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_UNKNOWN.sentence(3, 40));
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.forecast.SeriesPreviews;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetStoringProgress.ActiveIngest;
 import io.trainyard.node.dataset.PendingUpload.UploadFiles;
@@ -84,7 +85,8 @@ final class UploadReader {
               dataset.items(),
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
-          TagLabel.of(dataset.preparation()));
+          TagLabel.of(dataset.preparation()),
+          SeriesPreviews.of(dataset.preparation()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

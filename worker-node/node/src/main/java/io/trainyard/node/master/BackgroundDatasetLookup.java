@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.Datasets;
@@ -37,6 +38,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private final MonotonicTimer timer;
   private final Map<String, CachedAnswer> answers = new ConcurrentHashMap<>();
   private final Map<String, List<String>> earlier = new ConcurrentHashMap<>();
+  private final Map<String, String> kinds = new ConcurrentHashMap<>();
 
   /** An answer and the time of its look-up. */
   private record CachedAnswer(Answer answer, long since) {}
@@ -71,6 +73,11 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   @Override
   public List<String> earlierVersions(String datasetId) {
     return earlier.getOrDefault(datasetId, List.of());
+  }
+
+  @Override
+  public boolean isForecast(String datasetId) {
+    return DatasetKind.FORECAST.key().equals(kinds.get(datasetId));
   }
 
   private static Answer pending(String sentence, ReasonCode code, String ref) {
@@ -110,6 +117,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private void lookUpNow(String ref) {
     try {
       DatasetView found = datasets.find(ref);
+      kinds.put(found.id(), found.kind());
       List<DatasetView> versions = found.version() == null ? List.of() : datasets.versions(ref);
       List<String> ids = versions.stream().map(DatasetView::id).toList();
       for (int at = 0; at < ids.size(); at++) {

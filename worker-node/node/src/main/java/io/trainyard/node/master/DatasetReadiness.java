@@ -17,6 +17,11 @@ public interface DatasetReadiness {
     return List.of();
   }
 
+  /** For a dataset that has been looked up. */
+  default boolean isForecast(String datasetId) {
+    return false;
+  }
+
   /** The state of a dataset. */
   sealed interface Answer {
     /** The dataset is stored. */

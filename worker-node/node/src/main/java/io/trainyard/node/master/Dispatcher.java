@@ -104,7 +104,8 @@ final class Dispatcher {
             attempt.datasetId(),
             openedAt,
             runFailure,
-            earlier);
+            earlier,
+            waitReasons.isForecast(attempt.datasetId()) ? true : null);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
     var unused =

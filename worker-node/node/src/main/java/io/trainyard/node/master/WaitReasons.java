@@ -63,6 +63,10 @@ public final class WaitReasons {
             .map(RunResult::estimate);
   }
 
+  boolean isForecast(String datasetId) {
+    return datasets.isForecast(datasetId);
+  }
+
   /** Why a run that may start has to fail at once; empty if it can train. */
   Optional<RunError> failure(Run run) {
     return weightsOf(run) instanceof WeightsReadiness.Answer.Failed failed

@@ -8,6 +8,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -17,6 +18,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
@@ -39,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exporter {
   private static final int OLDER_FORMAT = 2;
+  private static final int FORMAT_WITHOUT_READING = 3;
 
   private final Supplier<RunRegistry> registry;
   private final ExportSource source;
@@ -128,13 +133,30 @@ public final class Exporter {
 
   /** The oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
+    // Without its dataset, nothing tells how a forecast reads its rows.
+    if (runs.stream().anyMatch(run -> isForecast(run) && !datasets.contains(run.datasetId()))
+        || datasets.stream().map(source::manifest).anyMatch(Exporter::hasReading)) {
+      return ExportIndex.FORMAT;
+    }
     return runs.stream()
                 .allMatch(
                     run ->
                         run.spec().newerDataset() == null && !run.spec().hyperparameters().trees())
             && datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
         ? OLDER_FORMAT
-        : ExportIndex.FORMAT;
+        : FORMAT_WITHOUT_READING;
+  }
+
+  private static boolean isForecast(Run run) {
+    return Optional.ofNullable(run.result())
+        .map(RunResult::estimate)
+        .map(Estimate::span)
+        .isPresent();
+  }
+
+  private static boolean hasReading(DatasetManifest manifest) {
+    return manifest.preparation() instanceof ForecastPreparation one
+        && one.source().reading() != null;
   }
 
   private static boolean fitsOlderFormat(DatasetManifest manifest) {

@@ -95,6 +95,26 @@ multipart/form-data:
         type: string
         description: >-
           For a table with times: forecast so many steps, from 1 to 1000.
+      every:
+        type: string
+        description: >-
+          For a forecast: the step, `hour`, `day`, `week`, `month` or `quarter`.
+      combine:
+        type: string
+        description: >-
+          For a forecast: what becomes of the rows of one step, `sum`, `mean`, `count` or `last`.
+      missing:
+        type: string
+        description: >-
+          For a forecast: whether a time without a row is `zero` or `unknown`.
+      holidays:
+        type: string
+        description: >-
+          For a forecast: the country whose public holidays count, such as `DE`.
+      keepPartial:
+        type: string
+        description: >-
+          For a forecast: `true` keeps a period that seems unfinished, `false` leaves out the last.
       idColumn:
         type: string
         description: >-

@@ -1,0 +1,56 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * Tells which series ended long before the others. Their forecast would be one of the past.
+ *
+ * @param end of the series that go on
+ * @param late from how many steps on a series is not forecast from its own end
+ * @param zeros whether a time without a row is 0
+ */
+public record EndedSeries(long end, int late, boolean zeros) {
+  /** A product can sell nothing for so long, whatever it sold before. */
+  private static final int PAUSE = 28;
+
+  /** The series that get a forecast; all of them in what 0.3.0 has stored. */
+  public static List<Series> current(List<Series> all, ForecastPreparation model) {
+    SeriesReading reading = model.source().reading();
+    return reading == null ? all : of(all, model.step(), reading, model.horizon()).current(all);
+  }
+
+  List<Series> current(List<Series> all) {
+    return all.stream().filter(one -> !hasEnded(one)).toList();
+  }
+
+  /** If hardly any series end together, each has a period of its own, and none has ended. */
+  static EndedSeries of(List<Series> all, TimeStep step, SeriesReading reading, int horizon) {
+    long[] ends = all.stream().mapToLong(Series::end).sorted().toArray();
+    boolean zeros = reading.missing() == Missing.ZERO;
+    long end = ends[zeros ? ends.length - 1 : ends.length * 4 / 5];
+    int late = Math.max(3, Math.min(horizon, Horizons.usual(step, Integer.MAX_VALUE)));
+    long together = LongStream.of(ends).filter(one -> Math.abs(one - end) < late).count();
+    return new EndedSeries(
+        end, zeros || 5 * together >= ends.length ? late : Integer.MAX_VALUE, zeros);
+  }
+
+  boolean hasEnded(Series series) {
+    int longest = 0;
+    int pause = 0;
+    for (float value : series.values()) {
+      pause = Float.isNaN(value) || (zeros && value == 0) ? pause + 1 : 0;
+      longest = Math.max(longest, pause);
+    }
+    return end - series.end() >= Math.max(Math.max(late, zeros ? PAUSE : 0), 3L * longest);
+  }
+
+  /** A series that only pauses goes on to the end of the others. */
+  long endOf(Series series) {
+    return (zeros || end - series.end() >= late) && !hasEnded(series) ? end : series.end();
+  }
+}

@@ -1,0 +1,119 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.contract.forecast.TimeStep.Unit;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.LongToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds a first or last period of which a table has only a part. */
+record PartialPeriods(TimeStep step, SeriesReading reading) {
+  /** How seldom the parts of a whole period may all stay without a row. */
+  private static final double CHANCE = 0.02;
+
+  private static final Set<String> LONG_STEPS = Set.of("week", "month", "quarter", "year");
+  private static final int COMPARED = 120;
+
+  /** Null if the times of the rows say no more than their period. */
+  static SeriesReading.@Nullable Parts parts(Observations rows, TimeStep own, TimeStep step) {
+    boolean coarse = own.unit() == Unit.MONTH || (own.unit() == Unit.DAY && own.count() > 1);
+    if ((coarse && own.equals(step)) || step.timeAt(0).isEmpty()) {
+      return null;
+    }
+    int seconds =
+        step.unit() == Unit.SECOND ? 60 : step.seasons().contains(7) ? 3600 : TimeStep.DAY_SECONDS;
+    TimeStep part = coarse ? own : new TimeStep(Unit.SECOND, seconds, 0, 1, true);
+    LongSummaryStatistics range = rows.valueTimes().mapToLong(part::indexOf).summaryStatistics();
+    Set<Long> filled = rows.valueTimes().mapToObj(part::indexOf).collect(Collectors.toSet());
+    int cycle = coarse ? 1 : seconds == 60 ? 60 : ClosedTimes.week(part);
+    int[] seen = new int[cycle];
+    filled.forEach(index -> seen[Math.floorMod(index, cycle)]++);
+    IntToDoubleFunction all =
+        at ->
+            Math.floorDiv(range.getMax() - at, cycle)
+                - Math.floorDiv(range.getMin() - 1 - at, cycle)
+                + 0.05;
+    List<Float> empty =
+        IntStream.range(0, cycle)
+            .mapToObj(at -> (float) (1 - seen[at] / all.applyAsDouble(at)))
+            .toList();
+    boolean finer =
+        filled.size() > 1.5 * rows.valueTimes().mapToLong(step::indexOf).distinct().count();
+    return finer ? new SeriesReading.Parts(part, empty) : null;
+  }
+
+  /** Whether rows are usual in the same period before (-1) or after (1) a time. */
+  boolean lacksRows(double time, int direction) {
+    SeriesReading.Parts parts = reading.parts();
+    if (parts == null || Boolean.TRUE.equals(reading.asked().keepPartial())) {
+      return false;
+    }
+    double chance = 1;
+    for (long part = parts.step().indexOf(time) + direction; ; part += direction) {
+      long start = parts.step().timeAt(part).orElseThrow().toEpochSecond(ZoneOffset.UTC);
+      if (chance < CHANCE || step.indexOf((double) start) != step.indexOf(time)) {
+        return chance < CHANCE;
+      }
+      chance *= parts.empty().get(Math.floorMod(part, parts.empty().size()));
+    }
+  }
+
+  /** Whether the period of the latest row is to be left out. */
+  boolean isUnfinished(List<Series> all, double latest, LabelName name) {
+    if (reading.asked().keepPartial() != null) {
+      return !reading.asked().keepPartial();
+    }
+    Combine meant =
+        Optional.ofNullable(reading.asked().combine()).or(name::combine).orElse(Combine.SUM);
+    return reading.parts() != null
+        ? lacksRows(latest, 1)
+        : meant.addsUp()
+            && LONG_STEPS.contains(step.word())
+            && breaksOff(all, step.indexOf(latest));
+  }
+
+  /** Nearly all series fall in the last period, far more than ever, and not before it. */
+  private boolean breaksOff(List<Series> all, long last) {
+    List<Series> present = all.stream().filter(one -> one.valueAt(last) >= 0).toList();
+    long falling =
+        present.stream().filter(one -> !(one.valueAt(last) > 0.9 * one.valueAt(last - 1))).count();
+    int season = step.season(COMPARED);
+    boolean seasonal = season > 1 && !Double.isNaN(change(present, last - 2L * season));
+    LongToDoubleFunction surprise =
+        time -> change(present, time) - (seasonal ? change(present, time - season) : 0);
+    double[] usual =
+        LongStream.range(last - COMPARED, last - 1)
+            .mapToDouble(surprise)
+            .map(Math::abs)
+            .filter(Double::isFinite)
+            .sorted()
+            .toArray();
+    if (usual.length < Horizons.FEWEST_VALUES || 4 * falling < 3L * present.size()) {
+      return false;
+    }
+    double limit = Math.max(0.2, 2.5 * usual[usual.length * 19 / 20]);
+    return change(present, last) < -0.2
+        && surprise.applyAsDouble(last) < -limit
+        && surprise.applyAsDouble(last - 1) > -limit / 2;
+  }
+
+  /** The logarithm of the factor by which the total grew; NaN without values. */
+  private static double change(List<Series> all, long time) {
+    List<Series> both =
+        all.stream()
+            .filter(one -> !Float.isNaN(one.valueAt(time) + one.valueAt(time - 1)))
+            .toList();
+    LongToDoubleFunction total = at -> both.stream().mapToDouble(one -> one.valueAt(at)).sum();
+    return Math.log(total.applyAsDouble(time) / total.applyAsDouble(time - 1));
+  }
+}

@@ -1,0 +1,105 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+
+/**
+ * Decides how rows become series, as far as no option does.
+ *
+ * @param own the rows at the step that their times have
+ */
+record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, ReadingOptions asked) {
+  /** A level changes by less than this share from row to row. */
+  private static final double SMOOTH = 0.03;
+
+  /**
+   * Whether the rows are events such as receipts: many steps have several, or some have and many
+   * have none. A change of the clock repeats only one hour.
+   */
+  boolean events() {
+    long filled = own.steps(values -> values > 0);
+    long repeated = own.steps(values -> values > 1);
+    return 4 * repeated > filled
+        || (repeated > 2 + filled / 50 && 2 * own.steps(values -> values == 0) > filled);
+  }
+
+  /** Events that are so dense that most minutes have one are still gathered by day. */
+  TimeStep step(StepDetection detection) {
+    if (asked.every() != null) {
+      return detection.every(asked.every(), own.step());
+    }
+    boolean dense = own.step().unit() == TimeStep.Unit.SECOND && own.step().count() < 3600;
+    return dense && events() && own.rowsVary() && combine().addsUp()
+        ? detection.ofEvents()
+        : own.step();
+  }
+
+  SeriesReading reading(SeriesGrid grid) {
+    Combine combine = combine();
+    boolean gathered = events() || asked.combine() != null || !grid.step().equals(own.step());
+    boolean adds = combine.addsUp() && asked.missing() != Missing.UNKNOWN;
+    List<Series> series = own.series(Combine.MEAN);
+    boolean zero = adds && (events() || combine == Combine.COUNT || hideZeros(series));
+    return new SeriesReading(
+        asked,
+        combine,
+        Objects.requireNonNullElse(asked.missing(), zero ? Missing.ZERO : Missing.UNKNOWN),
+        gathered,
+        adds ? ClosedTimes.find(grid.series(Combine.COUNT), grid.step()) : null,
+        gathered ? PartialPeriods.parts(rows, own.step(), grid.step()) : null,
+        null);
+  }
+
+  private Combine combine() {
+    return Optional.ofNullable(asked.combine())
+        .or(name::combine)
+        .orElseGet(() -> isLevel() ? Combine.MEAN : Combine.SUM);
+  }
+
+  /** Measurements change little from row to row, or are often negative. Refunds are rarer. */
+  private boolean isLevel() {
+    double[] before = DoubleStream.generate(() -> Double.NaN).limit(rows.ids().size()).toArray();
+    double changes = 0;
+    double sizes = 0;
+    long negative = 0;
+    for (int row = 0; row < rows.rows(); row++) {
+      double change = Math.abs(rows.value(row) - before[rows.series(row)]);
+      before[rows.series(row)] = rows.value(row);
+      changes += Double.isNaN(change) ? 0 : change;
+      sizes += Double.isNaN(change) ? 0 : Math.abs(rows.value(row));
+      negative += rows.value(row) < 0 ? 1 : 0;
+    }
+    return (changes > 0 && changes < SMOOTH * sizes) || 5 * negative > rows.rows();
+  }
+
+  /** An export that leaves out zeros has none, and its gaps lie where the values come near 0. */
+  private boolean hideZeros(List<Series> all) {
+    List<Integer> closed = ClosedTimes.find(all, own.step());
+    long votes = 0;
+    for (Series one : all) {
+      double[] values = one.known().sorted().toArray();
+      if (Arrays.binarySearch(values, 0) >= 0) {
+        return false;
+      }
+      long gaps = one.gaps(ClosedTimes.of(one, own.step(), closed));
+      votes += gaps > 0 && nearZero(values, gaps) ? gaps : -gaps;
+    }
+    return votes > 0;
+  }
+
+  private boolean nearZero(double[] sorted, long gaps) {
+    double low = sorted[sorted.length / 10];
+    return (low <= 2 && DoubleStream.of(sorted).allMatch(value -> value % 1 == 0))
+        || (name.combine().isPresent()
+            && 4 * gaps > sorted.length
+            && 2 * low <= sorted[sorted.length / 2]);
+  }
+}
