@@ -81,6 +81,7 @@
     <imageio-webp.version>3.15.0</imageio-webp.version>
     <jflac.version>1.5.2</jflac.version>
     <jlayer.version>1.0.1</jlayer.version>
+    <jollyday.version>1.9.3</jollyday.version>
     <jorbis.version>0.0.17</jorbis.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <parquet.version>1.18.2</parquet.version>

@@ -198,6 +198,18 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>de.focus-shift</groupId>
+        <artifactId>jollyday-jackson</artifactId>
+        <version>${jollyday.version}</version>
+        <exclusions>
+          <!-- The JDK's parser reads the calendars as well. This one has 1.6 MB, and would replace it for all libraries. -->
+          <exclusion>
+            <groupId>com.fasterxml.woodstox</groupId>
+            <artifactId>woodstox-core</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>com.drewnoakes</groupId>
         <artifactId>metadata-extractor</artifactId>
         <version>${metadata-extractor.version}</version>

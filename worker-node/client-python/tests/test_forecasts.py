@@ -26,6 +26,11 @@ def test_a_frame_of_dates_gives_a_frame_of_the_next_days(cluster):
     assert np.abs(newer.prediction.to_numpy() - visitors(157).visitors[-7:].to_numpy()).max() < 15
     assert "over the next 7 days" in str(model.estimate)
 
+    total = model.predict(totals=True).iloc[0]
+    assert (total["from"], total["to"]) == (own.time.iloc[0], own.time.iloc[-1])
+    assert total.prediction == pytest.approx(own.prediction.sum(), rel=1e-3)
+    assert own.low.sum() < total.low < total.prediction < total.high < own.high.sum()
+
 
 def test_times_keep_their_own_clock():
     berlin = visitors(3).tz_localize("Europe/Berlin")

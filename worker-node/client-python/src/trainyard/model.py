@@ -65,16 +65,21 @@ class Model:
         return frames.of_records(self._assessment().get("classes", []))
 
     def predict(
-        self, items: predictions.Items | frames.Convertible | None = None, *, strict: bool = False
+        self,
+        items: predictions.Items | frames.Convertible | None = None,
+        *,
+        strict: bool = False,
+        totals: bool = False,
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
         A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next
-        times: from the end of a newer history, or without items from its own. Tags are joined by
+        times: from the end of a newer history, or without items from its own. With `totals`, it
+        has one row for each series, with the sum over the horizon and its range. Tags are joined by
         "|", and each has a column such as `probability_red`.
         """
-        return predictions.predict(self._rest, self._route, frames.as_pandas(items), strict)
+        return predictions.predict(self._rest, self._route, frames.as_pandas(items), strict, totals)
 
     def propose(self, items: predictions.Items | frames.Convertible) -> pd.DataFrame:
         """Proposes labels, the most doubtful first, for `Cluster.change`.

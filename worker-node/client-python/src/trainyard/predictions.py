@@ -22,13 +22,16 @@ PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", "
 PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
-def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.DataFrame:
+def predict(
+    rest: Rest, route: str, items: Items | None, strict: bool, totals: bool = False
+) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     other = inputs.get("other", {})
     tags = "tagLabel" in (inputs.get("preparation") or other)
-    asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"], tags)
+    query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
+    asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     if other.get("type") == "forecast":
-        return _forecast(asker, items, other)
+        return _forecast(asker, items, other, totals)
     if items is None:
         raise TrainyardError("INVALID_REQUEST", "Only a forecast answers without items.")
     if isinstance(items, pd.DataFrame):
@@ -47,7 +50,7 @@ def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.Dat
     return asker.files([file for path in paths for file in _pictures(path)])
 
 
-def _forecast(asker: "_Asker", history: Items | None, preparation: Json) -> pd.DataFrame:
+def _forecast(asker: "_Asker", history: Items | None, preparation: Json, totals: bool) -> pd.DataFrame:
     time = preparation["source"]["timeColumn"]
     if history is None:
         # An empty table stands for the history that the model contains.
@@ -61,7 +64,8 @@ def _forecast(asker: "_Asker", history: Items | None, preparation: Json) -> pd.D
     else:
         raise TrainyardError("INVALID_REQUEST", "A forecast takes one frame or one table file.")
     if preparation["step"]["unit"] not in ("YEAR", "NUMBER"):
-        forecast[time] = pd.to_datetime(forecast[time])
+        for column in ("from", "to") if totals else (time,):
+            forecast[column] = pd.to_datetime(forecast[column])
     # Without the two columns of remarks, which are always empty.
     return forecast.iloc[:, :-2]
 
@@ -78,12 +82,10 @@ def _pictures(path: Path) -> list[Path]:
 
 
 class _Asker:
-    def __init__(
-        self, rest: Rest, route: str, strict: bool, classes: list[str], tags: bool
-    ) -> None:
+    def __init__(self, rest: Rest, route: str, query: Json, classes: list[str], tags: bool) -> None:
         self._rest = rest
         self._route = route
-        self._query = {"remarks": True, "strict": strict}
+        self._query = query
         self._classes = classes
         self._tags = [f"probability_{tag}" for tag in classes] if tags else []
 

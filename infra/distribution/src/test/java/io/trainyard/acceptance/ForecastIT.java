@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,25 @@ class ForecastIT {
 
     assertFollowsTheSales(own, DAYS);
     assertFollowsTheSales(newer, DAYS + 10);
+  }
+
+  @Test
+  void eachSeriesHasItsFigureAndItsTotal() throws IOException {
+    Path file = folder.resolve("totals.csv");
+
+    String printed = succeed("predict", MODEL).out();
+    succeed("predict", MODEL, "--totals", "-o", file.toString());
+
+    String first = START.plusDays(DAYS).toString();
+    String last = START.plusDays(DAYS + HORIZON - 1).toString();
+    List<String> lines = Files.readAllLines(file);
+    assertThat(trained).contains("per day and series", "% of the values", "COMING TOTAL");
+    assertThat(printed).contains("Total of s2 from " + first + " to " + last);
+    assertThat(lines).hasSize(1 + 3).first().isEqualTo("shop,from,to,prediction,low,high");
+    String[] cells = lines.get(1).split(",", -1);
+    double truth = IntStream.range(DAYS, DAYS + HORIZON).mapToDouble(day -> sales(day, 0)).sum();
+    assertThat(cells).startsWith("s0", first, last);
+    assertThat(Double.parseDouble(cells[3]) / truth).isBetween(0.93, 1.07);
   }
 
   private static void assertFollowsTheSales(Path answers, int firstDay) throws IOException {

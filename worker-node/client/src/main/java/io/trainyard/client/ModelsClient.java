@@ -52,25 +52,32 @@ public final class ModelsClient {
   private final Calls calls;
   private final boolean strict;
   private final boolean remarks;
+  private final boolean totals;
 
   ModelsClient(Calls calls) {
-    this(calls, false, false);
+    this(calls, false, false, false);
   }
 
-  private ModelsClient(Calls calls, boolean strict, boolean remarks) {
+  private ModelsClient(Calls calls, boolean strict, boolean remarks, boolean totals) {
     this.calls = calls;
     this.strict = strict;
     this.remarks = remarks;
+    this.totals = totals;
   }
 
   /** A client whose predictions refuse each row with a cell that is missing or cannot be read. */
   public ModelsClient strict() {
-    return new ModelsClient(calls, true, remarks);
+    return new ModelsClient(calls, true, remarks, totals);
   }
 
   /** A client whose CSV files of predictions end with the columns unfamiliar and notes. */
   public ModelsClient withRemarks() {
-    return new ModelsClient(calls, strict, true);
+    return new ModelsClient(calls, strict, true, totals);
+  }
+
+  /** A client to which a forecast answers with the total of each series, in place of its steps. */
+  public ModelsClient totals() {
+    return new ModelsClient(calls, strict, remarks, true);
   }
 
   /** All models. */
@@ -270,7 +277,8 @@ public final class ModelsClient {
 
   private Call predictions(String model) {
     Call call = Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
-    return withStrictness(remarks ? call.query("remarks", "true") : call);
+    Call asked = totals ? call.query("totals", "true") : call;
+    return withStrictness(remarks ? asked.query("remarks", "true") : asked);
   }
 
   private Call withStrictness(Call call) {

@@ -54,6 +54,9 @@ public final class PredictCommand extends JsonLinesCommand {
   @Option(names = "--strict")
   private boolean strict;
 
+  @Option(names = "--totals")
+  private boolean totals;
+
   @Option(names = "--top", paramLabel = "N")
   private int top = 3;
 
@@ -91,7 +94,8 @@ public final class PredictCommand extends JsonLinesCommand {
     TrainyardClient client = context.client();
     String run = ModelLookup.runId(client, model);
     PredictionView view = view();
-    ModelsClient models = strict ? client.models().strict() : client.models();
+    ModelsClient asked = totals ? client.models().totals() : client.models();
+    ModelsClient models = strict ? asked.strict() : asked;
     ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
     TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
     if (!texts.isEmpty()) {

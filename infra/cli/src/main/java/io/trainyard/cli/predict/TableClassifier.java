@@ -9,6 +9,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.forecast.ForecastTotal;
+import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.localcluster.LocalClusterException;
@@ -76,6 +78,10 @@ record TableClassifier(
     result.put("file", output.toString());
     result.put("notes", summary.notes());
     List<String> text = new ArrayList<>(List.of(commandOutput.style().dim(ModelText.of(summary))));
+    if (!summary.totals().isEmpty()) {
+      result.put("totals", summary.totals());
+    }
+    text.addAll(totals(summary));
     summary.notes().forEach(note -> text.add(Words.safe(note)));
     text.add("The predictions are in " + Words.safe(output.toString()) + ".");
     commandOutput.printResult(json, result, text);
@@ -90,9 +96,28 @@ record TableClassifier(
         .lines(commandOutput.style())
         .forEach(commandOutput::print);
     rows.more().ifPresent(commandOutput::print);
+    totals(summary).forEach(commandOutput::print);
     rows.remarks().forEach(remark -> commandOutput.print(Words.safe(remark)));
     summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
     return strict ? rows.unanswered() : 0;
+  }
+
+  private static List<String> totals(PredictionList summary) {
+    List<String> lines = new ArrayList<>();
+    for (ForecastTotal total : summary.totals()) {
+      lines.add(
+          Words.safe(
+              "Total of %s from %s to %s: %s"
+                  .formatted(
+                      total.name(),
+                      total.from(),
+                      total.to(),
+                      SeriesSentences.PLAIN.range(total.number()))));
+    }
+    if (lines.size() >= PredictionList.TOTALS_IN_HEADER) {
+      lines.add("`--totals -o totals.csv` saves the totals of all series.");
+    }
+    return lines;
   }
 
   private static AnsweredRows read(Path answers) {

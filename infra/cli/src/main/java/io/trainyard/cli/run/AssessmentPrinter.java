@@ -7,8 +7,11 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.forecast.SeriesScore;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -18,6 +21,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +133,9 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
             + QuantityFormat.count(estimate.items(), "held-out item")
             + (estimate.changed() == null ? "" : " of the changed data");
     List<ClassFigures> classes = assessment.classes();
-    if (estimate.span() != null) {
+    ForecastSpan span = estimate.span();
+    if (span != null) {
+      series(span);
       sentence(VerdictSentences.PLAIN.measured(estimate));
     } else if (classes.isEmpty()) {
       estimate
@@ -152,6 +158,32 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       columns();
     }
     MemberSentence.PLAIN.of(assessment).ifPresent(this::sentence);
+  }
+
+  private void series(ForecastSpan span) {
+    SeriesSentences words = SeriesSentences.PLAIN;
+    List<SeriesScore> all = assessment.series();
+    if (all.size() < 2) {
+      all.forEach(only -> words.total(only, span).ifPresent(this::sentence));
+      return;
+    }
+    List<SeriesScore> worst = all.stream().limit(MOST_CLASSES).toList();
+    boolean amounts = worst.stream().anyMatch(one -> one.total() != null || one.share() != null);
+    int columns = amounts ? 5 : 3;
+    Table table =
+        new Table(
+            Arrays.copyOf(
+                new String[] {"~SERIES", ">OFF BY", ">REPEATING", ">SHARE", ">COMING TOTAL"},
+                columns));
+    for (SeriesScore one : worst) {
+      table.row(words.cells(one).subList(0, columns).toArray(String[]::new));
+    }
+    String which =
+        worst.size() < all.size()
+            ? "The %d worst of %d series".formatted(worst.size(), all.size())
+            : "Each series, the worst first";
+    sentence(which + ", with errors " + words.per(span.unit(), 1, null) + ":");
+    table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
   }
 
   private static List<ClassFigures> weakest(List<ClassFigures> classes) {

@@ -315,6 +315,12 @@ public enum ReasonCode {
   FORECAST_COLUMN_MISSING,
   /** (label). */
   FORECAST_NO_VALUES,
+  /** (what was given). */
+  FORECAST_UNKNOWN_COUNTRY,
+  /** (what was given, the codes of its country). */
+  FORECAST_UNKNOWN_REGION,
+  FORECAST_HOLIDAYS_NEED_DAYS,
+  FORECAST_WITHOUT_TOTALS,
   FORECAST_WITHOUT_FOLDS,
   FORECAST_WITHOUT_ONNX,
   /** A quote in a table is never closed (file, line as text). */

@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * What the network of a forecast learns: the past of a series at some origin, with one later value
- * as the label. Only test examples have values from the cutoff on. Thread-safe.
+ * as the label, both without special days. Only test examples have values from the cutoff on.
+ * Thread-safe.
  */
 final class Examples implements IndexedItems {
   private static final int FEWEST = 6000;
@@ -48,7 +49,15 @@ final class Examples implements IndexedItems {
 
   /** Throws INVALID_DATASET if either side of the cutoff has too few examples. */
   static Examples of(
-      List<Series> all, ForecastSource source, TimeStep step, int horizon, long cutoff) {
+      List<Series> read, ForecastSource source, TimeStep step, int horizon, long cutoff) {
+    SpecialDays.checkHolidays(source, step);
+    List<Series> all =
+        read.stream()
+            .map(
+                one ->
+                    SpecialDays.of(one.before(cutoff, source, horizon), source, step)
+                        .removedFrom(one))
+            .toList();
     Examples examples =
         new Examples(
             new PastFeatures(source, step, horizon, Scalings.of(all, source, step, cutoff)),

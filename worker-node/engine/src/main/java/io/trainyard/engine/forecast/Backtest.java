@@ -1,6 +1,7 @@
 package io.trainyard.engine.forecast;
 
 import io.trainyard.data.forecast.Series;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -23,6 +24,14 @@ record Backtest(
   /** The steps ahead whose true values are known. */
   IntStream judged() {
     return IntStream.range(0, actual.length).filter(ahead -> !Double.isNaN(actual[ahead]));
+  }
+
+  /** Backtests that overlap judge the same values, which count once. */
+  static long distinctValues(List<Backtest> backtests) {
+    return backtests.stream()
+        .flatMap(test -> test.judged().mapToObj(i -> List.of(test.past().id(), test.origin() + i)))
+        .distinct()
+        .count();
   }
 
   DoubleStream errors(double[] forecast) {

@@ -25,6 +25,10 @@ record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> ba
         .toList();
   }
 
+  static String name(ForecastPreparation model, List<String> id) {
+    return id.isEmpty() ? model.source().label() : String.join(" ", id);
+  }
+
   ForecastChart of(Series series, List<PredictedNumber> forecast) {
     long wanted =
         Math.min(MOST_VALUES, Math.max(FEWEST_VALUES, 2 * (series.end() - model.cutoff())));
@@ -35,7 +39,7 @@ record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> ba
       values.add(Float.isNaN(value) ? null : Double.valueOf(Float.toString(value)));
     }
     return new ForecastChart(
-        series.id().isEmpty() ? model.source().label() : String.join(" ", series.id()),
+        name(model, series.id()),
         LongStream.range(first, series.end() + model.horizon())
             .mapToObj(model.step()::text)
             .toList(),

@@ -3,20 +3,17 @@ package io.trainyard.engine.forecast;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.forecast.ForecastBlend;
 import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.Finding;
-import io.trainyard.contract.score.FindingCode;
-import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the backtests of a trained model, and gives it their weights and ranges. */
 record ForecastJudge(ForecastPreparation forecast) {
@@ -26,30 +23,34 @@ record ForecastJudge(ForecastPreparation forecast) {
     Members members = Members.of(forecast, inUse);
     List<Backtest> backtests = new Backtests(forecast, members, step).run(all);
     Map<String, Double> weights = MemberWeights.of(members, backtests, Long.MAX_VALUE);
-    List<Double> margins = new Margins(forecast).measured(backtests);
-    ForecastPreparation blended = forecast.withBlend(new ForecastBlend(weights, margins));
-
-    Charts charts = new Charts(blended, margins, backtests);
+    Shock shock = Shock.among(new Margins(forecast).byOrigin(backtests)).orElse(null);
+    ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
+    ForecastPreparation blended = forecast.withBlend(blend);
+    Charts charts = new Charts(blended, blend.margins(), backtests);
+    Totals sums = new Totals(blended);
     List<ForecastChart> drawn = new ArrayList<>();
+    Map<List<String>, PredictedNumber> totals = new HashMap<>();
     new Forecasts(blended, members)
-        .of(charts.shown(all), (series, steps) -> drawn.add(charts.of(series, steps)));
+        .of(
+            charts.shown(all),
+            (series, steps) -> {
+              drawn.add(charts.of(series, steps));
+              totals.put(series.id(), sums.of(series, steps).number());
+            });
     BacktestVerdict verdict = new BacktestVerdict(blended, backtests);
-    Estimate estimate = verdict.estimate();
     return new WholeTables.Judged(
         trained.with(trained.provenance().withPreparation(blended)),
-        Assessment.ofForecast(estimate, findings(estimate), verdict.members(weights), drawn),
+        Assessment.ofForecast(
+            verdict.estimate(),
+            new ForecastFindings(blended, all, verdict).of(shock),
+            verdict.members(weights),
+            drawn,
+            verdict.series(sums.haveMeaning() ? totals : Map.of())),
         verdict.errors());
   }
 
-  /** A series that repeats itself exactly leaves nothing to gain. */
-  private static List<Finding> findings(@Nullable Estimate estimate) {
-    if (estimate == null || estimate.beatsBaseline() || estimate.baseline() == 0) {
-      return List.of();
-    }
-    FindingCode code =
-        estimate.value() < estimate.baseline()
-            ? FindingCode.FORECAST_BARELY_BETTER
-            : FindingCode.FORECAST_NO_BETTER;
-    return List.of(code.with(Remedy.addData()));
+  private ForecastBlend blend(Map<String, Double> weights, List<Backtest> usual) {
+    List<Double> margins = new Margins(forecast).measured(usual);
+    return new ForecastBlend(weights, margins, new Totals(forecast).measured(usual, margins));
   }
 }

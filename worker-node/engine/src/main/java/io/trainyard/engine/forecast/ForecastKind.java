@@ -6,10 +6,13 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.ForecastTotal;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.forecast.NewerHistory;
+import io.trainyard.data.forecast.Series;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.engine.encoder.Embedding;
@@ -25,8 +28,10 @@ import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /** The models of series: a network on examples of their past, in a mean with other forecasters. */
 public record ForecastKind(ForecastPreparation forecast)
@@ -81,17 +86,38 @@ public record ForecastKind(ForecastPreparation forecast)
   @Override
   public void answer(ModelInUse inUse, DatasetFile table, Path scratch, Answers answers)
       throws IOException {
+    Totals totals = new Totals(forecast);
+    if (answers.onlyTotals() && !totals.haveMeaning()) {
+      throw WholeTables.withoutTotals();
+    }
     NewerHistory history = NewerHistory.read(forecast, table, scratch);
-    ForecastData data = new ForecastData(forecast);
-    answers.begin(data.columns(), history.notes());
+    answers.begin(
+        answers.onlyTotals()
+            ? withTimes(forecast.source().idColumns(), "from", "to")
+            : new ForecastData(forecast).columns(),
+        history.notes());
     new Forecasts(forecast, Members.of(forecast, inUse))
-        .of(
-            history.series(),
-            (series, steps) -> {
-              for (int ahead = 0; ahead < steps.size(); ahead++) {
-                answers.add(data.cells(series, series.end() + ahead), steps.get(ahead));
-              }
-            });
+        .of(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
+  }
+
+  private void handOn(Series series, List<PredictedNumber> steps, Totals totals, Answers answers)
+      throws IOException {
+    ForecastTotal total = totals.of(series, steps);
+    if (answers.onlyTotals()) {
+      answers.add(withTimes(series.id(), total.from(), total.to()), total.number());
+      return;
+    }
+    ForecastData data = new ForecastData(forecast);
+    for (int ahead = 0; ahead < steps.size(); ahead++) {
+      answers.add(data.cells(series, series.end() + ahead), steps.get(ahead));
+    }
+    if (totals.haveMeaning()) {
+      answers.total(total);
+    }
+  }
+
+  private static List<String> withTimes(List<String> id, String from, String to) {
+    return Stream.concat(id.stream(), Stream.of(from, to)).toList();
   }
 
   @Override

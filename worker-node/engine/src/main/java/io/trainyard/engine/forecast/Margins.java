@@ -2,14 +2,22 @@ package io.trainyard.engine.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.data.forecast.ClosedTimes;
 import io.trainyard.data.forecast.Series;
+import io.trainyard.data.forecast.SpecialDays;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +25,13 @@ import java.util.stream.Stream;
  * a power of the distance; the backtests give that power and the quantile (conformal prediction).
  */
 record Margins(ForecastPreparation model) {
-  private static final double HOLDS = 0.9;
+  static final double HOLDS = 0.9;
   private static final double LEAST_GROWTH = 0.1;
   private static final double MOST_GROWTH = 0.8;
   private static final int RECENT = 100;
+
+  /** A change counts as at most so many typical ones, so that a shock is soon forgotten. */
+  private static final double MOST_CHANGE = 5;
 
   /** Nine in ten normally distributed errors are within so many times their mean size. */
   private static final double NORMAL = 2.06;
@@ -47,10 +58,32 @@ record Margins(ForecastPreparation model) {
 
   private record Miss(int ahead, double size) {}
 
+  /** A series may have values at a time that was closed until the origin. */
   private Stream<Miss> errors(Backtest test) {
-    double usual = usualError(test.past());
+    double[] usual = usualErrors(test.past());
     return test.judged()
-        .mapToObj(i -> new Miss(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual));
+        .filter(i -> usual[i] > 0)
+        .mapToObj(i -> new Miss(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual[i]));
+  }
+
+  /** The mean size of the errors of each origin, the earliest first. */
+  SortedMap<Long, Double> byOrigin(List<Backtest> backtests) {
+    return backtests.stream()
+        .collect(
+            Collectors.groupingBy(
+                Backtest::origin,
+                TreeMap::new,
+                Collectors.flatMapping(this::errors, Collectors.averagingDouble(Miss::size))));
+  }
+
+  /** For each step ahead: 0 at a closed time, and more on a special day with larger values. */
+  private double[] usualErrors(Series past) {
+    double usual = usualError(past);
+    LongPredicate closed = ClosedTimes.of(past, model);
+    SpecialDays special = SpecialDays.of(past, model.source(), model.step());
+    return LongStream.range(past.end(), past.end() + model.horizon())
+        .mapToDouble(time -> closed.test(time) ? 0 : usual * Math.max(1, special.factorAt(time)))
+        .toArray();
   }
 
   /** From the errors of the near and the far half of the horizon. */
@@ -82,26 +115,46 @@ record Margins(ForecastPreparation model) {
   private double usualError(Series past) {
     int season = model.step().season(past.length() / 2);
     double[] values = past.filled(season);
-    DoubleSummaryStatistics changes =
+    double[] all =
         IntStream.range(
                 Math.max(season, values.length - Math.max(RECENT, 4 * season)), values.length)
             .mapToDouble(i -> Math.abs(values[i] - values[i - season]))
-            .summaryStatistics();
+            .toArray();
+    // Models of 0.3.0 have measured their margins without this limit.
+    double most = model.source().reading() == null ? Double.MAX_VALUE : MOST_CHANGE * typical(all);
+    DoubleSummaryStatistics changes =
+        DoubleStream.of(all).map(change -> Math.min(most, change)).summaryStatistics();
     double size = Math.abs(values[values.length - 1]);
     double unknown = 0.3 * size / Math.pow(1.0 + changes.getCount(), 2);
     return Math.max(changes.getAverage() + unknown, 1e-3 * model.scaling().spread());
   }
 
+  /** The median of those that are not 0, as most are for a product that is seldom sold. */
+  private static double typical(double[] changes) {
+    double[] sorted = DoubleStream.of(changes).filter(change -> change > 0).sorted().toArray();
+    return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
+  }
+
+  /** How far the range of each step reaches to either side. */
+  double[] widths(Series past, List<Double> margins) {
+    double[] widths = usualErrors(past);
+    Arrays.setAll(widths, i -> margins.get(i) * widths[i]);
+    return widths;
+  }
+
   List<PredictedNumber> around(double[] forecast, Series past, List<Double> margins) {
-    double usual = usualError(past);
+    double[] widths = widths(past, margins);
+    LongPredicate closed = ClosedTimes.of(past, model);
     double floor = Members.floor(past);
     return IntStream.range(0, forecast.length)
         .mapToObj(
             i ->
-                new PredictedNumber(
-                    forecast[i],
-                    Math.max(floor, forecast[i] - margins.get(i) * usual),
-                    forecast[i] + margins.get(i) * usual))
+                closed.test(past.end() + i)
+                    ? new PredictedNumber(0, 0, 0)
+                    : new PredictedNumber(
+                        forecast[i],
+                        Math.max(floor, forecast[i] - widths[i]),
+                        forecast[i] + widths[i]))
         .toList();
   }
 }

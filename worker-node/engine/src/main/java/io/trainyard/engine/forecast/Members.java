@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.forecast.Series;
+import io.trainyard.data.forecast.SpecialDays;
 import io.trainyard.engine.forecast.classical.ExponentialSmoothing;
 import io.trainyard.engine.forecast.classical.Theta;
 import io.trainyard.engine.kind.ModelInUse;
@@ -13,9 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** The forecasters of a model by their names. */
-record Members(Map<String, Forecaster> byName) {
+record Members(ForecastPreparation model, Map<String, Forecaster> byName) {
   /** The one list of them. */
   static Members of(ForecastPreparation model, ModelInUse inUse) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
@@ -24,21 +26,33 @@ record Members(Map<String, Forecaster> byName) {
     all.put("theta", new Theta(model.step(), model.horizon()));
     Encoder.of(inUse.provenance().hyperparameters())
         .ifPresent(one -> all.put(one.key(), PretrainedForecaster.of(model, inUse, one)));
-    return new Members(all);
+    return new Members(model, all);
   }
 
-  /** For each series, the forecast of each member. */
+  /** For each series, the forecast of each member. None of them sees a special day. */
   List<Map<String, double[]>> forecast(List<Series> pasts) {
     List<Map<String, double[]>> all = new ArrayList<>();
     pasts.forEach(past -> all.add(new LinkedHashMap<>()));
+    List<SpecialDays> special =
+        pasts.stream().map(past -> SpecialDays.of(past, model.source(), model.step())).toList();
+    List<Series> usual =
+        IntStream.range(0, pasts.size())
+            .mapToObj(i -> special.get(i).removedFrom(pasts.get(i)))
+            .toList();
     byName.forEach(
         (name, member) -> {
-          List<double[]> forecasts = member.forecast(pasts);
+          List<double[]> forecasts = member.forecast(usual);
           for (int i = 0; i < forecasts.size(); i++) {
-            all.get(i).put(name, forecasts.get(i));
+            all.get(i).put(name, withDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
           }
         });
     return all;
+  }
+
+  private static double[] withDays(double[] usual, long origin, SpecialDays special) {
+    return IntStream.range(0, usual.length)
+        .mapToDouble(ahead -> usual[ahead] * special.factorAt(origin + ahead))
+        .toArray();
   }
 
   /** The weighted mean; never below zero if the past never was. */

@@ -1,5 +1,10 @@
 package io.trainyard.engine.kind;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
@@ -23,6 +28,18 @@ public interface WholeTables {
     void begin(List<String> columns, List<String> notes) throws IOException;
 
     void add(List<String> cells, PredictedNumber answer) throws IOException;
+
+    /** Whether the answers are to be the totals of the series, in place of their steps. */
+    boolean onlyTotals();
+
+    /** Follows the steps of a series whose values add up. */
+    void total(ForecastTotal total);
+  }
+
+  /** For a request for the totals of a model that has none. */
+  static TrainyardException withoutTotals() {
+    return TrainyardException.of(
+        ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.FORECAST_WITHOUT_TOTALS));
   }
 
   /** Roughly how long a pretrained encoder keeps one thread busy in the judgement. */

@@ -79,7 +79,7 @@ class BacktestsTest {
     members.put("network", new NetworkForecaster(model, BacktestsTest::network));
     members.put("smoothing", new ExponentialSmoothing(STEP, HORIZON));
     members.put("theta", new Theta(STEP, HORIZON));
-    return new Backtests(model, new Members(members), () -> {}).run(all);
+    return new Backtests(model, new Members(model, members), () -> {}).run(all);
   }
 
   @Test
@@ -104,7 +104,9 @@ class BacktestsTest {
   void aPretrainedMemberStartsWithHalfTheWeight() {
     Forecaster any = new Theta(STEP, HORIZON);
     Members members =
-        new Members(Map.of("network", any, "smoothing", any, "theta", any, "chronos-2", any));
+        new Members(
+            model(shops(1, DAYS)),
+            Map.of("network", any, "smoothing", any, "theta", any, "chronos-2", any));
 
     assertThat(MemberWeights.of(members, List.of(), CUTOFF)).containsEntry("chronos-2", 0.5);
   }

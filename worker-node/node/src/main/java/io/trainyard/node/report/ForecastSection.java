@@ -2,24 +2,54 @@ package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.forecast.SeriesScore;
 import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.internal.text.SeriesSentences;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.node.report.Plot.Ink;
 import io.trainyard.node.report.Plot.Point;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The forecast and the backtests of each series, of which the reader chooses one. */
-record ForecastSection(List<Series> series) {
+record ForecastSection(List<Series> series, List<Row> rows, String per) {
   private static final int WIDTH = 820;
   private static final int TICKS = 7;
 
-  record Series(String name, Plot forecast, @Nullable Plot backtests) {}
+  record Series(String name, String figures, Plot forecast, @Nullable Plot backtests) {}
+
+  record Row(String name, List<String> cells) {}
 
   static @Nullable ForecastSection of(ReportContent content) {
     String label = Words.printable(content.numberName());
+    Assessment all = content.assessment();
+    ForecastSpan span = all.estimate() == null ? null : all.estimate().span();
     List<Series> series =
-        content.assessment().forecasts().stream().map(chart -> series(chart, label)).toList();
-    return series.isEmpty() ? null : new ForecastSection(series);
+        all.forecasts().stream()
+            .map(chart -> series(chart, figures(chart, all, span), label))
+            .toList();
+    List<Row> rows =
+        all.series().stream()
+            .map(SeriesSentences.PLAIN::cells)
+            .map(cells -> new Row(cells.get(0), cells.subList(1, cells.size())))
+            .toList();
+    String per = span == null ? "" : SeriesSentences.PLAIN.per(span.unit(), 1, null);
+    return series.isEmpty() ? null : new ForecastSection(series, rows, per);
+  }
+
+  private static String figures(ForecastChart chart, Assessment all, @Nullable ForecastSpan span) {
+    SeriesSentences words = SeriesSentences.PLAIN;
+    for (SeriesScore one : all.series()) {
+      if (span != null && one.name().equals(chart.name())) {
+        return words.total(one, span).map(total -> total + " ").orElse("") + words.error(one, span);
+      }
+    }
+    return "";
+  }
+
+  boolean hasRows() {
+    return rows.size() > 1;
   }
 
   boolean hasChoice() {
@@ -30,9 +60,10 @@ record ForecastSection(List<Series> series) {
     return series.size() >= ForecastChart.MAX_SERIES;
   }
 
-  private static Series series(ForecastChart chart, String label) {
+  private static Series series(ForecastChart chart, String figures, String label) {
     return new Series(
         chart.name(),
+        figures,
         plot("Forecast of " + chart.name(), label, ForecastSketch.ofForecast(chart)),
         chart.backtests().isEmpty()
             ? null

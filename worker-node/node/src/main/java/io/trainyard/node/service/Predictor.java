@@ -99,6 +99,11 @@ public interface Predictor {
      */
     void begin(List<String> columns, int classes) throws IOException;
 
+    /** Whether it wants the total of each series of a forecast, in place of its steps. */
+    default boolean onlyTotals() {
+      return false;
+    }
+
     /** Called in its place if the model predicts these tags. */
     default void beginTags(List<String> columns, List<String> tags) throws IOException {
       begin(columns, 1);

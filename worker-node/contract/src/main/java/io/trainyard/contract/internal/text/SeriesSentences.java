@@ -33,7 +33,8 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
 
   /** "Total over the next 14 days: 1,230 (1,100 to 1,360)."; empty without one. */
   public Optional<String> total(SeriesScore series, ForecastSpan span) {
-    String next = new VerdictSentences(sentences, locale).next(new Horizon(span.steps(), span.unit()));
+    String next =
+        new VerdictSentences(sentences, locale).next(new Horizon(span.steps(), span.unit()));
     return Optional.ofNullable(series.total())
         .map(total -> sentences.get("series.total", next, range(total)));
   }
@@ -48,6 +49,16 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
         : Optional.of(sentences.get("series.worst", String.join(", ", named)));
   }
 
+  /** For a table: the name, the error, that of the baseline, the share and the total. */
+  public List<String> cells(SeriesScore series) {
+    return List.of(
+        Words.printable(series.name()),
+        amount(series.error()),
+        amount(series.baseline()),
+        percent(series.share()),
+        series.total() == null ? "" : range(series.total()));
+  }
+
   private String withError(SeriesScore series) {
     String share = series.share() == null ? "" : "; " + percent(series.share());
     return Words.printable(series.name()) + " (" + amount(series.error()) + share + ")";
@@ -55,7 +66,8 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
 
   /** "per day and series (9 % of the values)". */
   public String per(String unit, int series, @Nullable Double share) {
-    String step = sentences.find("forecast.per." + unit).orElseGet(() -> sentences.get("forecast.per.step"));
+    String step =
+        sentences.find("forecast.per." + unit).orElseGet(() -> sentences.get("forecast.per.step"));
     String each = series > 1 ? sentences.get("forecast.perSeries", step) : step;
     return share == null ? each : sentences.get("forecast.orShare", each, percent(share));
   }

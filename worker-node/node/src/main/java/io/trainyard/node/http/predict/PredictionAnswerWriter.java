@@ -1,5 +1,6 @@
 package io.trainyard.node.http.predict;
 
+import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.node.http.ClientDisconnectedException;
@@ -57,12 +58,14 @@ record PredictionAnswerWriter(
     if (query.csv()) {
       PredictionList summary =
           classify(items, query.top(), new CsvPredictions(out, query.remarks(), query.top()));
+      List<ForecastTotal> first =
+          summary.totals().stream().limit(PredictionList.TOTALS_IN_HEADER).toList();
       return new AnswerHead(
           Map.of(
               "Content-Type",
               ResponseOptions.CSV_TYPE,
               PredictionList.HEADER,
-              AsciiJson.of(summary)));
+              AsciiJson.of(summary.withTotals(first))));
     }
     try (JsonPredictions json = new JsonPredictions(out, query.pretty())) {
       json.end(classify(items, query.top(), json));
@@ -82,6 +85,11 @@ record PredictionAnswerWriter(
       @Override
       public void begin(List<String> columns, int classes) throws IOException {
         receiver.begin(columns, classes);
+      }
+
+      @Override
+      public boolean onlyTotals() {
+        return query.totals();
       }
 
       @Override

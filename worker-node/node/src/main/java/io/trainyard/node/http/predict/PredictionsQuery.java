@@ -14,6 +14,7 @@ import io.vertx.ext.web.RoutingContext;
  * @param top how many classes to return for each item
  * @param strict whether to refuse rows that would have notes
  * @param remarks whether CSV has the columns for the remarks of each item
+ * @param totals whether to answer with the total of each series of a forecast
  * @param csv whether to answer with CSV instead of JSON
  * @param pretty whether to indent the JSON
  */
@@ -25,6 +26,7 @@ record PredictionsQuery(
     Fit fit,
     boolean strict,
     boolean remarks,
+    boolean totals,
     boolean csv,
     boolean pretty) {
   private static final int DEFAULT_TOP = 3;
@@ -42,6 +44,7 @@ record PredictionsQuery(
         request.enumParameter("fit", Fit.class).orElse(Fit.AUTO),
         request.booleanParameter("strict"),
         request.booleanParameter("remarks"),
+        request.booleanParameter("totals"),
         csv,
         request.query().containsKey(QueryParameterCheck.PRETTY));
   }

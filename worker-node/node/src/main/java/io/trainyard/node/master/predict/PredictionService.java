@@ -164,9 +164,12 @@ public final class PredictionService implements Predictor {
     Optional<WholeTables> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
       ModelInUse inUse = networks.inUse(open);
-      List<String> notes =
-          new WholeTableAnswers(receiver, strict).answer(whole.get(), inUse, items, preparer);
-      return open.toList(List.of(), notes, millisecondsSince(start));
+      WholeTableAnswers answers = new WholeTableAnswers(receiver, strict);
+      List<String> notes = answers.answer(whole.get(), inUse, items, preparer);
+      return open.toList(List.of(), notes, millisecondsSince(start)).withTotals(answers.totals());
+    }
+    if (receiver.onlyTotals()) {
+      throw WholeTables.withoutTotals();
     }
     PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));

@@ -2,6 +2,7 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.data.kind.Item;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +30,7 @@ final class WholeTableAnswers implements WholeTables.Answers {
 
   private final PredictionReceiver receiver;
   private final boolean strict;
+  private final List<ForecastTotal> totals = new ArrayList<>();
   private List<String> notes = List.of();
 
   WholeTableAnswers(PredictionReceiver receiver, boolean strict) {
@@ -72,6 +75,20 @@ final class WholeTableAnswers implements WholeTables.Answers {
     PreparedItem.refuseNotes(strict ? aboutTable : List.of());
     notes = aboutTable;
     receiver.begin(columns, 0);
+  }
+
+  @Override
+  public boolean onlyTotals() {
+    return receiver.onlyTotals();
+  }
+
+  @Override
+  public void total(ForecastTotal total) {
+    totals.add(total);
+  }
+
+  List<ForecastTotal> totals() {
+    return totals;
   }
 
   @Override

@@ -201,6 +201,12 @@ routes:
       - name: remarks
         description: Whether an answer in CSV ends with the columns `unfamiliar` and `notes`.
         schema: {type: boolean, default: false}
+      - name: totals
+        description: >-
+          For a forecast whose values add up: whether to answer with one total over the horizon for
+          each series, in place of its steps. Otherwise, the field `totals` has them, in the header
+          only the first 10.
+        schema: {type: boolean, default: false}
     request:
       files:
         text/csv:

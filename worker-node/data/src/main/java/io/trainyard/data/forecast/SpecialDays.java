@@ -1,0 +1,194 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.forecast.DayDeviations.Day;
+import io.trainyard.data.forecast.DayDeviations.Proof;
+import io.trainyard.data.staging.DatasetErrors;
+import java.time.LocalDate;
+import java.time.MonthDay;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The days on which one series is far from usual in every year, such as 25 December, each with its
+ * factor. The members of a forecast get the series without them, and their answers get them back.
+ */
+public final class SpecialDays {
+  /** Among hundreds of days, some look special by chance. */
+  private static final Proof STRICT = new Proof(2, 5.5, 5e-5);
+
+  /** For the few days that are known to be special to many. */
+  private static final Proof MILD = new Proof(1, 3, 0.02);
+
+  private static final Set<MonthDay> TURN_OF_YEAR =
+      Set.of(
+          MonthDay.of(12, 24),
+          MonthDay.of(12, 25),
+          MonthDay.of(12, 26),
+          MonthDay.of(12, 31),
+          MonthDay.of(1, 1));
+
+  /** Dividing by a smaller factor would blow up the noise, so such a day becomes a gap. */
+  private static final double LEAST_DIVISOR = 0.5;
+
+  /** Below this factor, it does no harm that an input explains the same drop. */
+  private static final double SHUT = 0.2;
+
+  private static final int NOTED_SERIES = 20;
+
+  /** Days with the same key share a factor. */
+  private record Rule(Function<LocalDate, @Nullable Object> key, Map<Object, Double> factors) {}
+
+  private final TimeStep step;
+  private final List<Rule> rules = new ArrayList<>();
+
+  private SpecialDays(TimeStep step) {
+    this.step = step;
+  }
+
+  /** Learns from what {@link Series#before} gives. What 0.3.0 has stored knows no such days. */
+  public static SpecialDays of(Series past, ForecastSource source, TimeStep step) {
+    SpecialDays special = new SpecialDays(step);
+    // Factors say nothing about values around 0. A few days with more returns than sales may be.
+    boolean amounts = 50 * past.known().filter(value -> value < 0).count() <= past.length();
+    if (source.reading() != null && DayDeviations.week(step) > 0 && amounts) {
+      special.learn(new DayDeviations(past, step), source.holidays());
+    }
+    return special;
+  }
+
+  /** Throws INVALID_DATASET if the holidays that were asked for cannot be used. */
+  static void checkHolidays(ForecastSource source, TimeStep step) {
+    String country = source.holidays();
+    if (country != null) {
+      PublicHolidays.of(country);
+      if (DayDeviations.week(step) == 0) {
+        throw DatasetErrors.invalidOption("holidays", ReasonCode.FORECAST_HOLIDAYS_NEED_DAYS);
+      }
+    }
+  }
+
+  /** The special days within the forecasts of the first series. */
+  static List<String> coming(List<Series> all, ForecastSource source, TimeStep step, int horizon) {
+    return all.stream()
+        .limit(NOTED_SERIES)
+        .flatMap(
+            one -> {
+              SpecialDays special = of(one.before(one.end(), source, horizon), source, step);
+              return LongStream.range(one.end(), one.end() + horizon)
+                  .filter(time -> special.factorAt(time) != 1)
+                  .mapToObj(time -> DayDeviations.dateOf(step, time).toString());
+            })
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The first rule that has a factor for a day decides, and the later ones do not see that day. */
+  private void learn(DayDeviations past, @Nullable String country) {
+    PublicHolidays holidays = country == null ? null : PublicHolidays.of(country);
+    if (holidays != null) {
+      learn(past, MILD, holidays::nameOf);
+    }
+    learn(
+        past,
+        MILD,
+        date -> TURN_OF_YEAR.contains(MonthDay.from(date)) ? MonthDay.from(date) : null);
+    learn(past, STRICT, MonthDay::from);
+    if (holidays != null) {
+      learn(past, MILD, date -> holidays.nameOf(date.plusDays(1)));
+      learn(past, MILD, date -> holidays.nameOf(date.minusDays(1)));
+    }
+    // Such as the fourth Thursday of November, and the last Monday of May.
+    learn(past, STRICT, date -> weekday(date, date.getDayOfMonth() - 1));
+    learn(past, STRICT, date -> weekday(date, date.lengthOfMonth() - date.getDayOfMonth()));
+    if (holidays != null) {
+      learnUnseen(past, holidays);
+    }
+  }
+
+  private static Object weekday(LocalDate date, int daysFromEdge) {
+    return List.of(date.getMonth(), date.getDayOfWeek(), daysFromEdge / 7);
+  }
+
+  private void learn(DayDeviations past, Proof proof, Function<LocalDate, @Nullable Object> key) {
+    Map<Object, List<Day>> alike = new HashMap<>();
+    for (Day day : past.days()) {
+      Object of = key.apply(day.date());
+      if (of != null && factorOf(day.date()) == null) {
+        alike.computeIfAbsent(of, first -> new ArrayList<>()).add(day);
+      }
+    }
+    add(past, proof, key, alike);
+  }
+
+  /** A holiday that the history lacks is like the others. */
+  private void learnUnseen(DayDeviations past, PublicHolidays holidays) {
+    List<Day> seen =
+        past.days().stream().filter(day -> holidays.nameOf(day.date()) != null).toList();
+    Set<String> names =
+        seen.stream().map(day -> holidays.nameOf(day.date())).collect(Collectors.toSet());
+    if (!seen.isEmpty()) {
+      add(
+          past,
+          MILD,
+          date -> holidays.nameOf(date) != null && !names.contains(holidays.nameOf(date)),
+          Map.of(true, seen));
+    }
+  }
+
+  private void add(
+      DayDeviations past,
+      Proof proof,
+      Function<LocalDate, @Nullable Object> key,
+      Map<Object, List<Day>> alike) {
+    Map<Object, Double> factors = new HashMap<>();
+    alike.forEach(
+        (of, days) -> {
+          // The members learn what a column such as "holiday" does, and it must not count twice.
+          boolean planned = 2 * days.stream().filter(Day::planned).count() > days.size();
+          past.factor(days, proof)
+              .ifPresent(factor -> factors.put(of, planned && factor > SHUT ? 1 : factor));
+        });
+    if (!factors.isEmpty()) {
+      rules.add(new Rule(key, factors));
+    }
+  }
+
+  private @Nullable Double factorOf(LocalDate date) {
+    for (Rule rule : rules) {
+      Double factor = rule.factors().get(rule.key().apply(date));
+      if (factor != null) {
+        return factor;
+      }
+    }
+    return null;
+  }
+
+  /** 1 on a usual day. */
+  public double factorAt(long time) {
+    return rules.isEmpty()
+        ? 1
+        : Objects.requireNonNullElse(factorOf(DayDeviations.dateOf(step, time)), 1.0);
+  }
+
+  /** The series as if all its days were usual ones. */
+  public Series removedFrom(Series series) {
+    float[] usual = series.values().clone();
+    for (int i = 0; i < usual.length; i++) {
+      double factor = factorAt(series.first() + i);
+      usual[i] = factor < LEAST_DIVISOR ? Float.NaN : (float) (usual[i] / factor);
+    }
+    return new Series(series.id(), series.first(), usual, series.inputs());
+  }
+}

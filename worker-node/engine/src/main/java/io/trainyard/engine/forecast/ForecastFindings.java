@@ -1,0 +1,55 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.data.forecast.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What holds a forecast back. Each cure is another table, so none has a command. */
+record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestVerdict verdict) {
+  private static final double MOSTLY_CHANCE = 0.5;
+
+  List<Finding> of(@Nullable Shock shock) {
+    List<Finding> found = new ArrayList<>();
+    Estimate estimate = verdict.estimate();
+    // A series that repeats itself exactly leaves nothing to gain.
+    if (estimate != null && !estimate.beatsBaseline() && estimate.baseline() > 0) {
+      boolean better = estimate.value() < estimate.baseline();
+      found.add(
+          (better ? FindingCode.FORECAST_BARELY_BETTER : FindingCode.FORECAST_NO_BETTER)
+              .with(Remedy.none()));
+      advice().ifPresent(found::add);
+    }
+    if (shock != null) {
+      TimeStep step = model.step();
+      found.add(
+          FindingCode.FORECAST_SHOCK.with(
+              Remedy.none(), step.text(shock.first()), step.text(shock.last())));
+    }
+    return found;
+  }
+
+  private Optional<Finding> advice() {
+    if (verdict.relativeError() > MOSTLY_CHANCE) {
+      return Optional.of(FindingCode.FORECAST_MOSTLY_CHANCE.with(Remedy.none()));
+    }
+    // With many series, the model keeps less than it has learned from.
+    int steps = all.stream().mapToInt(Series::length).reduce(model.scaling().longest(), Math::max);
+    for (int season : model.step().seasons()) {
+      if (model.step().wordForSteps(season).equals(Optional.of("year")) && steps < 2 * season) {
+        return Optional.of(
+            FindingCode.FORECAST_SHORT_HISTORY.with(Remedy.none(), steps, 2 * season));
+      }
+    }
+    return model.source().inputColumns(true).isEmpty()
+        ? Optional.of(FindingCode.FORECAST_WITHOUT_PLANS.with(Remedy.none()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,52 @@
+package io.trainyard.engine.forecast;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+/**
+ * The origins around one event that the backtests missed by far, such as a lockdown. It says
+ * nothing about usual times, and would decide the ranges alone, because it spoils several
+ * backtests.
+ */
+record Shock(long first, long last) {
+  private static final int FEWEST_ORIGINS = 8;
+
+  /** In medians of the origins' errors: the worst of a shock, and the others that belong to it. */
+  private static final double PEAK = 6;
+
+  private static final double NEAR = 2;
+
+  /** Empty also if there were several, which makes them usual, or if it is not over. */
+  static Optional<Shock> among(SortedMap<Long, Double> errorsByOrigin) {
+    List<Long> origins = List.copyOf(errorsByOrigin.keySet());
+    List<Double> errors = List.copyOf(errorsByOrigin.values());
+    if (errors.size() < FEWEST_ORIGINS) {
+      return Optional.empty();
+    }
+    double median = errors.stream().sorted().toList().get((errors.size() - 1) / 2);
+    int[] peaks =
+        IntStream.range(0, errors.size()).filter(i -> errors.get(i) > PEAK * median).toArray();
+    if (peaks.length == 0 || median == 0) {
+      return Optional.empty();
+    }
+    int first = peaks[0];
+    int last = first;
+    while (first > 0 && errors.get(first - 1) > NEAR * median) {
+      first--;
+    }
+    while (last + 1 < errors.size() && errors.get(last + 1) > NEAR * median) {
+      last++;
+    }
+    return last + 1 == errors.size() || peaks[peaks.length - 1] > last
+        ? Optional.empty()
+        : Optional.of(new Shock(origins.get(first), origins.get(last)));
+  }
+
+  List<Backtest> removedFrom(List<Backtest> backtests) {
+    return backtests.stream()
+        .filter(test -> test.origin() < first || test.origin() > last)
+        .toList();
+  }
+}
