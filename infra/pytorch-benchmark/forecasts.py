@@ -8,6 +8,7 @@ import argparse
 import json
 import tempfile
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 import numpy
@@ -15,19 +16,20 @@ import pandas
 
 import public_series
 import series_peers
+from program import trainyard
 from public_series import KEYS, Split
-from tables import trainyard
 
 PEERS = ("statsforecast", "chronos")
 TIMED_SIZES = ((1, 1000), (100, 500), (1000, 500))
 
 
-def train(file: Path, horizon: int, options: list[str]) -> tuple[str, float]:
+def train(
+    file: Path, horizon: int, options: list[str], label: str | None = "value"
+) -> tuple[str, float]:
     """The run and its seconds."""
     start = time.monotonic()
-    printed = trainyard(
-        "train", file, "--label", "value", "--horizon", str(horizon), *options, "--yes", "--json"
-    )
+    options = [*(["--label", label] if label else []), "--horizon", str(horizon), *options]
+    printed = trainyard("train", file, *options, "--yes", "--json")
     result = next(e for e in map(json.loads, printed.splitlines()) if e["event"] == "result")
     return result["runId"], time.monotonic() - start
 
@@ -52,13 +54,15 @@ def measure(split: Split, options: list[str], inputs: bool) -> pandas.DataFrame:
     return split.new[keys].merge(answers, how="left", on=keys).assign(seconds=seconds)
 
 
-def judge(split: Split, answers: pandas.DataFrame, peers: pandas.DataFrame) -> dict[str, float]:
+def judge(
+    split: Split, answers: pandas.DataFrame, peers: pandas.DataFrame, names: Sequence[str] = PEERS
+) -> dict[str, float]:
     # A series with a gap at its end is forecast from there, so it lacks the last times.
     truth = split.new.value.where(answers.prediction.notna())
     if truth.count() < 0.95 * split.new.value.count():
         raise ValueError(f"{split.key}: many times have no forecast")
     changes = split.given.groupby("series").value.agg(lambda values: values.diff().abs().mean())
-    forecasts = peers[list(PEERS)].assign(trainyard=answers.prediction)
+    forecasts = peers[list(names)].assign(trainyard=answers.prediction)
     errors = forecasts.sub(truth, axis=0).abs().div(split.new.series.map(changes), axis=0)
     return dict(errors.mean()) | {
         "in_range": truth.between(answers.low, answers.high)[truth.notna()].mean(),
@@ -66,10 +70,10 @@ def judge(split: Split, answers: pandas.DataFrame, peers: pandas.DataFrame) -> d
     }
 
 
-def report(splits: pandas.DataFrame) -> list[str]:
+def report(splits: pandas.DataFrame, peers: Sequence[str] = PEERS) -> list[str]:
     """Each set counts once in the means, however often it was cut."""
     sets = splits.groupby(level=0, sort=False).mean()
-    ratios = pandas.DataFrame({f"to {peer}": sets.trainyard / sets[peer] for peer in PEERS})
+    ratios = pandas.DataFrame({f"to {peer}": sets.trainyard / sets[peer] for peer in peers})
     lines = [ratios.join(sets[["in_range", "seconds"]]).round(3).to_string()]
     for name, ratio in ratios.items():
         lines.append(
@@ -122,7 +126,7 @@ def main() -> None:
     for group, sources in chosen(options).items():
         names, figures = [], []
         for split in (split for source in sources for split in public_series.splits(source)):
-            peers = series_peers.forecasts(split, options.peers)
+            peers = series_peers.forecasts(split, options.peers, ("chronos", series_peers.chronos))
             if not options.only_peers:
                 names.append(split.source.name)
                 figures.append(judge(split, measure(split, passed, not options.no_inputs), peers))

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 import numpy
 import pandas
 
-from tables import trainyard
+from program import trainyard
 
 MODELS = {"default": (), "lstm": ("lstm",)}
 TIMED_SIZES = ((500, 150), (5000, 150), (500, 1500))

@@ -1,7 +1,7 @@
-"""The forecasts that forecasts.py compares with. Each is made once and kept in a file."""
+"""The forecasts that forecasts.py and exports.py compare with. Each is kept in a file."""
 
 import functools
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -11,12 +11,15 @@ import pandas
 from public_series import SEASONS, Split
 
 
-def forecasts(split: Split, folder: Path) -> pandas.DataFrame:
-    """A column for each peer, and a row for each new row."""
+def forecasts(
+    split: Split, folder: Path, other: tuple[str, Callable[[Split], Any]]
+) -> pandas.DataFrame:
+    """A column for statsforecast and one for the other peer, and a row for each new row."""
+    name, forecast = other
     file = folder / f"{split.key}.csv"
     if not file.exists():
         folder.mkdir(parents=True, exist_ok=True)
-        pandas.DataFrame(classical(split) | {"chronos": chronos(split)}).to_csv(file, index=False)
+        pandas.DataFrame(classical(split) | {name: forecast(split)}).to_csv(file, index=False)
     peers = pandas.read_csv(file)
     return peers.assign(statsforecast=(peers.ets + peers.theta) / 2)
 
@@ -33,7 +36,7 @@ def classical(split: Split) -> dict[str, Any]:
     from statsforecast.models import AutoETS, AutoTheta
 
     pasts = [past.value.interpolate().to_numpy() for past, _ in histories(split)]
-    season, horizon = SEASONS[split.source.step], split.source.horizon
+    season, horizon = SEASONS[split.source.step.partition("-")[0]], split.source.horizon
     return {
         name: numpy.concatenate([model(season).forecast(past, horizon)["mean"] for past in pasts])
         for name, model in (("ets", AutoETS), ("theta", AutoTheta))

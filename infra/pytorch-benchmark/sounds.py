@@ -24,7 +24,7 @@ from sklearn.pipeline import make_pipeline
 from sklearn.preprocessing import StandardScaler
 
 from embeddings import SAMPLE_RATE, clip_states
-from tables import trainyard
+from program import trainyard
 
 
 def clips(folder: Path) -> list[Path]:

@@ -7,7 +7,6 @@ label is a number.
 import argparse
 import json
 import math
-import os
 import subprocess
 import sys
 import tempfile
@@ -19,6 +18,7 @@ import pandas
 
 import public_tables
 import table_peers
+from program import trainyard
 from public_tables import Split
 from table_peers import is_number, score
 
@@ -34,11 +34,6 @@ class Outcome(NamedTuple):
     figures: dict[str, float]
     peers: dict[str, float]
     answers: pandas.DataFrame
-
-
-def trainyard(*arguments: str | Path) -> str:
-    program = os.environ.get("TRAINYARD", "trainyard")
-    return subprocess.run([program, *arguments], check=True, stdout=subprocess.PIPE).stdout.decode()
 
 
 def measure(split: Split, peers: dict[str, float], autogluon: Path | None) -> Outcome:
