@@ -92,6 +92,7 @@ public final class ForecastReader {
         examples.preparation(kept.stream().map(Series::stored).toList());
     List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
     notes.addAll(ForecastSummary.aboutSeries(made.series(), current));
+    SpecialDays.note(current, source, step, horizon).ifPresent(notes::add);
     return new ForecastSummary(columns, preparation, all)
         .dataset(examples, notes, made.warnings(grid, source.label()));
   }

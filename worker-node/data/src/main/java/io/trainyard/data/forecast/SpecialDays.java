@@ -1,5 +1,7 @@
 package io.trainyard.data.forecast;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.TimeStep;
@@ -13,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -45,6 +49,7 @@ public final class SpecialDays {
   private static final double SHUT = 0.2;
 
   private static final int NOTED_SERIES = 20;
+  private static final int NOTED_DAYS = 10;
 
   /** Days with the same key share a factor. */
   private record Rule(Function<LocalDate, @Nullable Object> key, Map<Object, Double> factors) {}
@@ -78,20 +83,20 @@ public final class SpecialDays {
     }
   }
 
-  /** The special days within the forecasts of the first series. */
-  static List<String> coming(List<Series> all, ForecastSource source, TimeStep step, int horizon) {
-    return all.stream()
-        .limit(NOTED_SERIES)
-        .flatMap(
-            one -> {
-              SpecialDays special = of(one.before(one.end(), source, horizon), source, step);
-              return LongStream.range(one.end(), one.end() + horizon)
-                  .filter(time -> special.factorAt(time) != 1)
-                  .mapToObj(time -> DayDeviations.dateOf(step, time).toString());
-            })
-        .distinct()
-        .sorted()
-        .toList();
+  /** Names the special days within the forecasts of the first series. */
+  static Optional<String> note(
+      List<Series> all, ForecastSource source, TimeStep step, int horizon) {
+    Set<String> dates = new TreeSet<>();
+    for (Series one : all.subList(0, Math.min(all.size(), NOTED_SERIES))) {
+      SpecialDays special = of(one.before(one.end(), source, horizon), source, step);
+      LongStream.range(one.end(), one.end() + horizon)
+          .filter(time -> special.factorAt(time) != 1)
+          .forEach(time -> dates.add(DayDeviations.dateOf(step, time).toString()));
+    }
+    String named = Words.some(List.copyOf(dates), NOTED_DAYS);
+    return dates.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ImportNote.FORECAST_SPECIAL_DAYS.sentence(named));
   }
 
   /** The first rule that has a factor for a day decides, and the later ones do not see that day. */

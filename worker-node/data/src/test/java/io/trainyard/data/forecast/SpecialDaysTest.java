@@ -39,7 +39,13 @@ class SpecialDaysTest {
         false,
         List.of(inputs),
         new SeriesReading(
-            asked, ReadingOptions.Combine.SUM, ReadingOptions.Missing.UNKNOWN, false, null, null));
+            asked,
+            ReadingOptions.Combine.SUM,
+            ReadingOptions.Missing.UNKNOWN,
+            false,
+            null,
+            null,
+            null));
   }
 
   private static float[] daily(int days, int beyond, ToDoubleFunction<LocalDate> value) {
@@ -87,6 +93,9 @@ class SpecialDaysTest {
     assertThat(factor(past, source(null), END.withDayOfMonth(25))).isCloseTo(0, within(1e-9));
     assertThat(factor(past, source(null), END.withDayOfMonth(20))).isCloseTo(2, within(0.3));
     assertThat(specialDaysOfAYear(past)).isEqualTo(8);
+    assertThat(SpecialDays.note(List.of(past), source(null), DAYS, 17)).isEmpty();
+    assertThat(SpecialDays.note(List.of(past), source(null), DAYS, 18).orElseThrow())
+        .endsWith(": 2025-12-18.");
     assertThat(SpecialDays.of(past, source(null), DAYS).removedFrom(past).known().toArray())
         .hasSize(past.length() - 10);
   }

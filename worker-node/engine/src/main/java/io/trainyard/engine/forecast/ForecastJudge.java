@@ -5,6 +5,7 @@ import io.trainyard.contract.forecast.ForecastBlend;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.data.forecast.EndedSeries;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
@@ -32,7 +33,7 @@ record ForecastJudge(ForecastPreparation forecast) {
     Map<List<String>, PredictedNumber> totals = new HashMap<>();
     new Forecasts(blended, members)
         .of(
-            charts.shown(all),
+            charts.shown(EndedSeries.current(all, forecast)),
             (series, steps) -> {
               drawn.add(charts.of(series, steps));
               totals.put(series.id(), sums.of(series, steps).number());

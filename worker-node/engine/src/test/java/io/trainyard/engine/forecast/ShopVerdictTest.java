@@ -55,7 +55,8 @@ class ShopVerdictTest {
   private static ForecastPreparation model(List<Series> all, ReadingOptions.Combine combine) {
     ReadingOptions asked = new ReadingOptions(null, null, null, null, null);
     SeriesReading reading =
-        new SeriesReading(asked, combine, ReadingOptions.Missing.UNKNOWN, false, List.of(), null);
+        new SeriesReading(
+            asked, combine, ReadingOptions.Missing.UNKNOWN, false, List.of(), null, null);
     int cutoff = all.get(0).length() - TESTED;
     return new ForecastPreparation(
         new ForecastSource(
