@@ -34,7 +34,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     }
     SeriesSentences series = new SeriesSentences(sentences, locale);
     String per = series.per(span.unit(), details.series(), details.share());
-    return fill("verdict.expect.eachStep", estimate, next, per);
+    return fill("verdict.expect.eachStep", estimate, sentences.get("forecast.over", per, next));
   }
 
   /** "Always guessing gives 20 %.", and the score on changed data if that is better. */
@@ -86,7 +86,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     return fill(prefix + estimate.score().metric().word(), estimate, "");
   }
 
-  private String fill(String key, Estimate estimate, String... words) {
+  private String fill(String key, Estimate estimate, String words) {
     RoundedEstimate rounded = estimate.rounded();
     Stream<String> figures =
         Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
