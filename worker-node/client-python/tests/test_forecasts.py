@@ -32,6 +32,31 @@ def test_a_frame_of_dates_gives_a_frame_of_the_next_days(cluster):
     assert own.low.sum() < total.low < total.prediction < total.high < own.high.sum()
 
 
+def receipts(first, last):
+    days = pd.date_range(first, last)
+    return pd.DataFrame({"till": "a", "total_price": 2.5}, index=days.repeat(2 + days.day_of_week))
+
+
+def test_receipts_are_counted_by_week_and_newer_ones_in_the_same_way(cluster):
+    rows = receipts("2024-01-01", "2024-10-01")
+    with pytest.warns(trainyard.DataWarning, match="2024-09-30, seems to be unfinished"):
+        model = cluster.train(
+            rows, every="week", combine="count", dataset="python-receipts", encoder="none"
+        )
+
+    own = model.predict()
+    newer = model.predict(receipts("2024-09-30", "2024-10-15"))
+
+    assert list(own.time[:2]) == list(pd.to_datetime(["2024-09-30", "2024-10-07"]))
+    assert newer.time[0] == pd.Timestamp("2024-10-14")
+    assert np.abs(newer.prediction - 35).max() < 1
+
+
+def test_the_master_checks_how_rows_become_series(cluster):
+    with pytest.raises(trainyard.TrainyardError, match="keepPartial must be true or false"):
+        cluster.train(visitors(30), missing="zero", keep_partial="perhaps")
+
+
 def test_times_keep_their_own_clock():
     berlin = visitors(3).tz_localize("Europe/Berlin")
 

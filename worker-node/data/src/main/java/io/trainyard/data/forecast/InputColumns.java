@@ -39,7 +39,11 @@ final class InputColumns {
       boolean taken =
           columns.time().contains(column)
               || column.equals(columns.label())
-              || columns.ids().contains(column);
+              || columns.ids().contains(column)
+              || columns.label() == null
+              || (LabelName.of(column.name()) != LabelName.OTHER
+                  && LabelName.isCounter(head, column)
+                  && column.use() == ColumnUse.NUMBER);
       if (!taken && all.size() + own.size() <= room) {
         all.addAll(own);
       }

@@ -143,6 +143,15 @@ class ReadingRulesTest extends ForecastFixture {
   }
 
   @Test
+  void theNumberOfAReceiptIsNeitherLabelNorInput() throws IOException {
+    String table = receipts("receipt,total", 0, 480, i -> 1000 + i + "," + i % 9);
+    ForecastSource source = model(table, "horizon=1").source();
+
+    assertThat(source.label()).isEqualTo("total");
+    assertThat(source.inputs()).isEmpty();
+  }
+
+  @Test
   void aNumberThatRisesByOneEachDayIsNoCounter() throws IOException {
     assertThat(model(daily("x", 30, i -> true, i -> i)).source().label()).isEqualTo("x");
   }

@@ -1,7 +1,14 @@
 package io.trainyard.node.transfer;
 
+import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.forecast.SeriesHistory;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
@@ -64,6 +71,29 @@ class ExportFormatTest {
 
     assertThat(formatOf("animals", "single")).isEqualTo(2);
     assertThat(formatOf("animals", "joined")).isEqualTo(3);
+  }
+
+  @Test
+  void aForecastWithAReadingNeedsFormat4() throws IOException {
+    SeriesReading reading =
+        new SeriesReading(ReadingOptions.NONE, ReadingOptions.Combine.SUM, ReadingOptions.Missing.ZERO, true, null, null, null);
+    store("released", DatasetKind.FORECAST.key(), forecast(null), 1);
+    store("read", DatasetKind.FORECAST.key(), forecast(reading), 1);
+
+    assertThat(formatOf("released")).isEqualTo(3);
+    assertThat(formatOf("animals", "read")).isEqualTo(4);
+  }
+
+  private static Preparation forecast(@Nullable SeriesReading reading) {
+    return new ForecastPreparation(
+        new ForecastSource("date", List.of(), NumericColumnFormat.DATE_YEAR_FIRST, List.of(), "price", true, List.of(), reading),
+        new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
+        7,
+        0,
+        new ForecastPreparation.Scaling(0, 1, 100, List.of()),
+        PRICE,
+        List.of(new SeriesHistory(List.of(), 0, "", List.of())),
+        null);
   }
 
   private static Preparation recordings(
