@@ -44,6 +44,7 @@ final class IdDetection {
   private double rankLimit = Double.POSITIVE_INFINITY;
   private int rows;
   private boolean wholeDays = true;
+  private boolean roundTimes = true;
 
   private IdDetection(DoubleUnaryOperator rank) {
     this.rank = rank;
@@ -90,6 +91,7 @@ final class IdDetection {
         .add(candidates.stream().map(one -> row.cell(one.index()).toString().strip()).toList());
     rows++;
     wholeDays &= time % TimeStep.DAY_SECONDS == 0;
+    roundTimes &= time % 300 == 0 || Math.abs(time) < 1e6;
     if (rowsByRank.size() > TIMES || rows > MAX_ROWS) {
       rankLimit = rowsByRank.lastKey();
       rows -= rowsByRank.pollLastEntry().getValue().size();
@@ -119,6 +121,10 @@ final class IdDetection {
     }
     int mostSeries = 3 * times.stream().mapToInt(List::size).max().orElse(1) / 2;
     long series = distinct(set, times.stream().flatMap(List::stream)).count();
+    // Receipts share a second or a minute by chance; sensors that do so all have a row there.
+    if (!roundTimes && rows < 0.7 * series * times.size()) {
+      return false;
+    }
     // Slow products have rows on few days, but never two on one, as chance would give receipts.
     long pairs = times.stream().mapToLong(one -> one.size() * (one.size() - 1L) / 2).sum();
     return series <= mostSeries

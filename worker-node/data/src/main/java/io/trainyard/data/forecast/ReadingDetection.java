@@ -60,8 +60,17 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
 
   private Combine combine() {
     return Optional.ofNullable(asked.combine())
-        .or(name::combine)
+        .or(() -> isStockOfItems() ? Optional.of(Combine.SUM) : name.combine())
         .orElseGet(() -> isLevel() ? Combine.MEAN : Combine.SUM);
+  }
+
+  /** The same number of rows at each time are those of several items, not a log of one. */
+  private boolean isStockOfItems() {
+    return name == LabelName.STOCK
+        && asked.every() == null
+        && events()
+        && !own.rowsVary()
+        && PartialPeriods.parts(rows, own.step(), own.step()) == null;
   }
 
   /** Measurements change little from row to row, or are often negative. Refunds are rarer. */

@@ -1,94 +1,26 @@
 package io.trainyard.data.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
-import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.SeriesPreview;
-import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.internal.text.ReadingSentence;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
-import java.time.LocalDateTime;
-import java.time.YearMonth;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
-import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each guess about how rows become series, with tables for which it must not be made. */
-class ReadingRulesTest extends ForecastFixture {
-  private final Random random = new Random(1);
-
-  private static String rows(String header, int count, IntPredicate has, IntFunction<Object> line) {
-    return IntStream.range(0, count)
-        .filter(has)
-        .mapToObj(i -> line.apply(i) + "\n")
-        .collect(Collectors.joining("", header + "\n", ""));
-  }
-
-  /** Twenty a day from 8 to 18 h, but not on Sundays. */
-  private String receipts(String columns, int from, int to, IntFunction<Object> cells) {
-    return rows(
-        "time," + columns,
-        to,
-        i -> i >= from && i / 20 % 7 != 6,
-        i -> {
-          LocalDateTime time = MONDAY.plusDays(i / 20).atTime(8, 0);
-          return time.plusMinutes(i % 20 * 30 + random.nextInt(30)) + "," + cells.apply(i);
-        });
-  }
-
-  private String receipts(String column, int days) {
-    return receipts(column, 0, 20 * days, i -> 2 + i % 2 * 4);
-  }
-
-  private String daily(String column, int days, IntPredicate has, IntFunction<Object> value) {
-    return rows("date," + column, days, has, i -> MONDAY.plusDays(i) + "," + value.apply(i));
-  }
-
-  private String months(String column, IntToDoubleFunction factor) {
-    return lines(
-        "month," + column,
-        60,
-        i ->
-            YearMonth.of(2020, 1).plusMonths(i)
-                + ","
-                + Math.round((1000 + random.nextInt(60)) * factor.applyAsDouble(i)));
-  }
-
-  private static SeriesReading reading(ForecastPreparation model) {
-    return Objects.requireNonNull(model.source().reading());
-  }
-
-  private static SeriesPreview preview(ForecastPreparation model) {
-    return Objects.requireNonNull(SeriesPreviews.of(model));
-  }
-
-  private NewerHistory newer(ForecastPreparation model, String table) throws IOException {
-    byte[] stored = Json.bytes(model);
-    return NewerHistory.read(Json.read(stored, ForecastPreparation.class), file(table), folder);
-  }
-
+class ReadingRulesTest extends ReadingFixture {
   @ParameterizedTest
   @CsvSource({
     "total_price, SUM, 80",
@@ -114,6 +46,13 @@ class ReadingRulesTest extends ForecastFixture {
 
     assertThat(reading(model).combine()).isEqualTo(combine);
     assertThat(first(model).values()).startsWith(day).endsWith(day);
+  }
+
+  @Test
+  void theStocksOfSeveralItemsAtOneTimeAreAddedUp() throws IOException {
+    String table = lines("date,stock", 60, i -> MONDAY.plusDays(i / 2) + "," + (10 + i % 2));
+
+    assertThat(first(model(table, "horizon=1")).values()).containsOnly(21);
   }
 
   @Test
@@ -165,6 +104,19 @@ class ReadingRulesTest extends ForecastFixture {
             i -> MONDAY.plusDays(i / 150).atTime(12, random.nextInt(60)) + ",2");
 
     assertThat(first(model(table)).values()).hasSize(22).containsOnly(300);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0", "1, 1"})
+  void receiptsThatShareASecondByChanceAreOneSeries(int each, int ids) throws IOException {
+    String table =
+        rows(
+            "time,till,amount",
+            400,
+            i -> i % 2 == 0 || i / 2 % each == 0,
+            i -> MONDAY.atTime(8, 0, 7).plusSeconds(i / 2 * 9001L) + ",t" + i % 2 + ",2.5");
+
+    assertThat(model(table, "horizon=1").source().idColumns()).hasSize(ids);
   }
 
   @Test
@@ -264,147 +216,5 @@ class ReadingRulesTest extends ForecastFixture {
         .hasSize(40)
         .allMatch(one -> model.step().text(one.end()).equals("2024-03-01"))
         .allMatch(one -> one.known().count() == one.length());
-  }
-
-  @Test
-  void aLastMonthThatBreaksOffIsLeftOutUnlessItIsKept() throws IOException {
-    String table = months("revenue", i -> i == 59 ? 0.4 : 1);
-    ParsedDataset dataset = read(table);
-
-    assertThat(next(model(dataset))).isEqualTo("2024-12-01");
-    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_UNFINISHED.sentence("2024-12-01"));
-    assertThat(next(model(table, "keepPartial=true"))).isEqualTo("2025-01-01");
-    assertThat(next(model(months("revenue", i -> 1), "keepPartial=false"))).isEqualTo("2024-12-01");
-    assertThat(newer(model(dataset), "month,revenue\n2024-12,1020\n2025-01,90\n").series())
-        .allMatch(one -> one.length() == 60 && one.valueAt(one.end() - 1) == 1020);
-  }
-
-  @Test
-  void realCollapsesStay() throws IOException {
-    String oneOfTwo =
-        lines(
-            "month,store,revenue",
-            120,
-            i ->
-                "%s,s%d,%d"
-                    .formatted(
-                        YearMonth.of(2020, 1).plusMonths(i / 2),
-                        i % 2,
-                        i == 119 ? 10 : 1000 + random.nextInt(60)));
-    for (String table :
-        List.of(
-            months("price", i -> i == 59 ? 0.4 : 1),
-            months("revenue", i -> i == 59 ? 0.2 : i == 58 ? 0.6 : 1),
-            months("revenue", i -> i % 12 == 11 ? 0.4 : 1),
-            oneOfTwo)) {
-      assertThat(next(model(table, "horizon=1"))).isEqualTo("2025-01-01");
-    }
-  }
-
-  @Test
-  void theTimesOfTheRowsTellWhetherAMonthIsOver() throws IOException {
-    String collapse = daily("sales", 366, i -> i > 9, i -> i < 335 ? 10 : 1);
-    ForecastPreparation running = model(daily("sales", 360, i -> true, i -> 10), "every=month");
-
-    assertThat(first(model(collapse, "every=month")).values()).startsWith(290).endsWith(300, 31);
-    assertThat(next(running)).isEqualTo("2024-12-01");
-    assertThat(newer(running, daily("sales", 369, i -> i >= 335, i -> 2)).series().get(0).values())
-        .endsWith(300, 62);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"480, 2024-01-25", "470, 2024-01-24"})
-  void aDayOfReceiptsThatEndsAtNoonIsLeftOut(int rows, String next) throws IOException {
-    assertThat(next(model(receipts("amount", 0, rows, i -> 2)))).isEqualTo(next);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"week, 7, 2026-01-05", "month, 31, 2026-01-01", "quarter, 91, 2026-01-01"})
-  void aLongerStepGathersWholePeriods(String every, float sum, String next) throws IOException {
-    ForecastPreparation model = model(daily("sales", 736, i -> true, i -> 1), "every=" + every);
-
-    assertThat(first(model).values()).startsWith(sum);
-    assertThat(next(model)).isEqualTo(next);
-  }
-
-  @Test
-  void aReceiptBelongsToTheHourThatHasBegun() throws IOException {
-    assertThat(first(model(receipts("amount", 15), "every=hour")).values()).startsWith(8, 8, 8);
-  }
-
-  @Test
-  void aStepThatTheTimesDoNotHaveIsRefused() {
-    assertThatThrownBy(() -> read(days(40), "every=hour")).hasMessageContaining("too coarse");
-    assertThatThrownBy(() -> read(months("sales", i -> 1), "every=week"))
-        .hasMessageContaining("too coarse");
-    assertThatThrownBy(() -> read(days(40), "every=year")).hasMessageContaining("month or quarter");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"zero", "unknown"})
-  void aSeriesThatEndedLongAgoIsNamedAndNotForecast(String missing) throws IOException {
-    String table =
-        rows(
-            "date,store,sales",
-            450,
-            i -> i % 150 < List.of(150, 148, 80).get(i / 150),
-            i -> MONDAY.plusDays(i % 150) + ",s" + i / 150 + "," + (90 + random.nextInt(30)));
-    ParsedDataset dataset = read(table, "missing=" + missing);
-    NewerHistory own = newer(model(dataset), "");
-
-    assertThat(own.series()).extracting(one -> one.id().get(0)).containsExactly("s0", "s1");
-    assertThat(own.notes()).containsExactly(ImportNote.FORECAST_ENDED.sentence("s2"));
-    assertThat(dataset.warnings()).containsAll(own.notes());
-  }
-
-  @Test
-  void seriesWithPeriodsOfTheirOwnAreAllForecast() throws IOException {
-    String table =
-        lines(
-            "date,series,value",
-            8 * 300,
-            i -> MONDAY.plusDays(i / 300 * 20 + i % 300) + ",s" + i / 300 + "," + i * i % 97);
-
-    assertThat(newer(model(table, "horizon=7"), "").series()).hasSize(8);
-  }
-
-  @Test
-  void aModelWithoutAStoredReadingKeepsItsZerosOnSundays() throws IOException {
-    ForecastPreparation now = model(receipts("amount", 27), "horizon=1");
-    ForecastSource source = now.source();
-    ForecastPreparation released =
-        new ForecastPreparation(
-            new ForecastSource(
-                "time", List.of(), source.timeFormat(), List.of(), "amount", true, List.of()),
-            now.step(),
-            now.horizon(),
-            now.cutoff(),
-            now.scaling(),
-            now.numberLabel(),
-            now.history(),
-            null);
-    String table = receipts("amount", 28 * 20, 35 * 20 + 5, i -> 1);
-
-    assertThat(newer(released, table).series().get(0).values()).endsWith(20, 0, 5);
-    assertThat(newer(now, table).series().get(0).values()).endsWith(20, Float.NaN);
-  }
-
-  @Test
-  void theOptionsArePartOfWhatIdentifiesADataset() {
-    Map<String, String> fields =
-        Map.of(
-            "every",
-            "week",
-            "combine",
-            "last",
-            "missing",
-            "zero",
-            "holidays",
-            "DE",
-            "keepPartial",
-            "true");
-
-    assertThat(UploadOptions.of(fields).fields()).isEqualTo(fields);
-    assertThat(UploadOptions.of(Map.of())).isEqualTo(UploadOptions.NONE);
   }
 }

@@ -1,24 +1,25 @@
 package io.trainyard.node.transfer;
 
-import io.trainyard.contract.internal.kind.DatasetKind;
-import io.trainyard.contract.dataset.ForecastPreparation;
-import io.trainyard.contract.forecast.ForecastSource;
-import io.trainyard.contract.dataset.NumericColumnFormat;
-import io.trainyard.contract.dataset.ReadingOptions;
-import io.trainyard.contract.forecast.SeriesHistory;
-import io.trainyard.contract.forecast.SeriesReading;
-import io.trainyard.contract.forecast.TimeStep;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesHistory;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.service.ExportRequest;
 import java.io.IOException;
@@ -76,7 +77,14 @@ class ExportFormatTest {
   @Test
   void aForecastWithAReadingNeedsFormat4() throws IOException {
     SeriesReading reading =
-        new SeriesReading(ReadingOptions.NONE, ReadingOptions.Combine.SUM, ReadingOptions.Missing.ZERO, true, null, null, null);
+        new SeriesReading(
+            ReadingOptions.NONE,
+            ReadingOptions.Combine.SUM,
+            ReadingOptions.Missing.ZERO,
+            true,
+            null,
+            null,
+            null);
     store("released", DatasetKind.FORECAST.key(), forecast(null), 1);
     store("read", DatasetKind.FORECAST.key(), forecast(reading), 1);
 
@@ -86,7 +94,15 @@ class ExportFormatTest {
 
   private static Preparation forecast(@Nullable SeriesReading reading) {
     return new ForecastPreparation(
-        new ForecastSource("date", List.of(), NumericColumnFormat.DATE_YEAR_FIRST, List.of(), "price", true, List.of(), reading),
+        new ForecastSource(
+            "date",
+            List.of(),
+            NumericColumnFormat.DATE_YEAR_FIRST,
+            List.of(),
+            "price",
+            true,
+            List.of(),
+            reading),
         new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
         7,
         0,
