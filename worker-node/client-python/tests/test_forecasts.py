@@ -57,6 +57,17 @@ def test_the_master_checks_how_rows_become_series(cluster):
         cluster.train(visitors(30), missing="zero", keep_partial="perhaps")
 
 
+def test_a_plan_gives_the_coming_promotions(cluster):
+    days = visitors(147).assign(promotion=np.random.default_rng(2).integers(0, 2, 147))
+    days["visitors"] += 80 * days.promotion
+
+    model = cluster.train(
+        days[:140], plan=days[140:][["promotion"]], horizon=7, dataset="python-plan", encoder="none"
+    )
+
+    assert np.abs(model.predict().prediction.to_numpy() - days.visitors[140:].to_numpy()).max() < 30
+
+
 def test_times_keep_their_own_clock():
     berlin = visitors(3).tz_localize("Europe/Berlin")
 

@@ -25,7 +25,7 @@ _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", 
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 _FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial"]
 _PLAIN += ["join_files", *_FORECAST]
-OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
+OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "plan", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 
 
@@ -33,7 +33,7 @@ def add(rest: Rest, given: Given, name: str | None, options: Json) -> str:
     """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
     data: Data = frames.as_pandas(given)
     stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
-    forecast = any(name in options for name in _FORECAST)
+    forecast = any(name in options for name in (*_FORECAST, "plan"))
     if isinstance(data, pd.DataFrame) and (forecast or _is_one_series(data)):
         data = frames.with_times(data)
     newest, following = (name, name) if name else _versions(rest, stem)
@@ -75,7 +75,7 @@ def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
     named = [options.get(key) for key in ("label", "group", "id_column", "time_column")]
     with tempfile.TemporaryDirectory() as scratch, ExitStack() as opened:
         files: Json = {}
-        for role, given in (("train", data), ("test", frames.as_pandas(options.get("test")))):
+        for role, given in (("train", data), ("test", _second(options))):
             if given is not None:
                 file = as_file(given, Path(scratch) / role, [*named, *options.get("columns", ())])
                 part = camel_case(f"test_{next(iter(files))}") if files else _part(file)
@@ -85,6 +85,16 @@ def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
             "POST", path("uploads"), headers=ask, data=fields, files=files
         ).json()
     return upload
+
+
+def _second(options: Json) -> Data | None:
+    """The test set, or the plan of a forecast, whose index may have the times."""
+    if options.get("plan") is None:
+        return None if options.get("test") is None else frames.as_pandas(options["test"])
+    if options.get("test") is not None:
+        raise TrainyardError("INVALID_REQUEST", "Give either test or plan, not both.", "plan")
+    plan: Data = frames.as_pandas(options["plan"])
+    return frames.with_times(plan) if isinstance(plan, pd.DataFrame) else plan
 
 
 def _fields(data: Data, options: Json) -> dict[str, str]:

@@ -19,7 +19,10 @@ public final class DataFileOptions {
   /** Such a command has a seed of its own. */
   private static final String SEED = "--seed";
 
-  @Option(names = "--test", paramLabel = "FILE|FOLDER", descriptionKey = "data-file-options.test")
+  @Option(
+      names = {"--test", "--plan"},
+      paramLabel = "FILE|FOLDER",
+      descriptionKey = "data-file-options.test")
   private @Nullable Path test;
 
   @Option(names = "--yes", descriptionKey = "data-file-options.yes")

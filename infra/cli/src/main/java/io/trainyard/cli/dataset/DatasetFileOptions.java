@@ -24,7 +24,7 @@ final class DatasetFileOptions {
   private List<Path> paths = new ArrayList<>();
 
   @Option(
-      names = "--test",
+      names = {"--test", "--plan"},
       paramLabel = "FILE|FOLDER",
       descriptionKey = "dataset-file-options.test")
   private @Nullable Path test;

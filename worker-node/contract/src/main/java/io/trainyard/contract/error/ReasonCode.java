@@ -313,6 +313,9 @@ public enum ReasonCode {
   FORECAST_NEEDS_TABLE,
   /** (file, column). */
   FORECAST_COLUMN_MISSING,
+  FORECAST_UNREAD_TIME,
+  FORECAST_NOT_PLANNED,
+  FORECAST_PLAN_COUNTED,
   /** (label). */
   FORECAST_NO_VALUES,
   /** (what was given). */

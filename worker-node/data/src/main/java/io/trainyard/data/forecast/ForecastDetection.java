@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
@@ -83,11 +84,15 @@ public final class ForecastDetection {
    * For a table that was read as recordings, as "date, store, sales" is if it is sorted by store.
    * Proposes its last quantity, unless the times are as dense as those of sensors.
    */
-  public static Optional<DataWarning> hintForRecordings(TableHead head, UploadOptions options) {
-    return head.columns().stream()
-        .filter(column -> isQuantity(column) && head.distinct(column) > FEW_NUMBERS)
-        .reduce((earlier, later) -> later)
-        .flatMap(label -> hint(head, options, label.name()))
+  public static Optional<DataWarning> hintForRecordings(TableHead head, Upload upload)
+      throws IOException {
+    Optional<String> last =
+        head.columns().stream()
+            .filter(column -> isQuantity(column) && head.distinct(column) > FEW_NUMBERS)
+            .reduce((earlier, later) -> later)
+            .map(TableColumn::name);
+    return TableForms.hint(head, upload, last.orElse(null))
+        .or(() -> last.flatMap(label -> hint(head, upload.options(), label)))
         .filter(hint -> !DENSE_STEPS.contains(hint.values().get(2).toString()));
   }
 

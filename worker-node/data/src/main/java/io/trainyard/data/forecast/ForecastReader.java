@@ -39,11 +39,9 @@ public final class ForecastReader {
   }
 
   /** Throws INVALID_DATASET if the table has no series that can be forecast. */
-  public static ParsedDataset read(TableHead head, Upload upload) throws IOException {
+  static ParsedDataset read(TableHead head, Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    if (upload.test().isPresent()
-        || options.testShare() != null
-        || options.predict() == LabelKind.CLASSES) {
+    if (options.testShare() != null || options.predict() == LabelKind.CLASSES) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_OPTIONS);
     }
     return new ForecastReader(head, options).read();

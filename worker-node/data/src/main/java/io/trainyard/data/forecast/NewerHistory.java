@@ -46,8 +46,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     if (Files.size(file.path()) == 0) {
       return checked(model, own, List.of());
     }
-    List<String> names = List.of(model.source().timeColumn(), model.source().label());
-    try (ProfiledTable table = ProfiledTable.open(file, scratch, null, null, names)) {
+    try (ProfiledTable table = TableForms.open(model, file, scratch)) {
       Observations rows = Observations.read(table, layout(model.source(), table));
       if (rows.rows() == 0) {
         String example = model.step().text(own.get(0).end());

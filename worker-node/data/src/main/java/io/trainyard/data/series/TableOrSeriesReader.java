@@ -10,7 +10,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.forecast.ForecastDetection;
-import io.trainyard.data.forecast.ForecastReader;
+import io.trainyard.data.forecast.TableForms;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
@@ -71,8 +71,21 @@ public final class TableOrSeriesReader implements DataReader {
     boolean rowsWanted = options.series().as() == SeriesOptions.ReadAs.TABLE;
     if (options.series().wantsForecast()
         || (!rowsWanted && ForecastDetection.isPlainSeries(head))) {
-      return ForecastReader.read(head, upload);
+      return TableForms.read(head, upload);
     }
+    try {
+      return readUnasked(upload, head);
+    } catch (TrainyardException refusal) {
+      if (!TableForms.isForecast(head, upload)) {
+        throw refusal;
+      }
+      return TableForms.read(head, upload);
+    }
+  }
+
+  private static ParsedDataset readUnasked(Upload upload, TableHead head) throws IOException {
+    UploadOptions options = upload.options();
+    ProfiledTable table = head.table();
     if (!isOpen(options)) {
       return readRows(upload, table);
     }
@@ -87,18 +100,18 @@ public final class TableOrSeriesReader implements DataReader {
           recordings
               .get()
               .with(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
-      return ForecastDetection.hintForRecordings(head, options).map(read::with).orElse(read);
+      return ForecastDetection.hintForRecordings(head, upload).map(read::with).orElse(read);
     }
-    return detection.looksWide()
-        ? readRows(upload, table)
-            .with(DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
-        : withForecastHint(readRows(upload, table), head, options);
-  }
-
-  private static ParsedDataset withForecastHint(
-      ParsedDataset rows, TableHead head, UploadOptions options) {
-    boolean classes = NumberLabel.of(rows.preparation()) == null;
-    return ForecastDetection.hint(head, options, classes ? null : rows.balance().names().get(0))
+    ParsedDataset rows = readRows(upload, table);
+    String number =
+        NumberLabel.of(rows.preparation()) == null ? null : rows.balance().names().get(0);
+    Optional<DataWarning> hint = TableForms.hint(head, upload, number);
+    return hint.or(
+            () ->
+                detection.looksWide()
+                    ? Optional.of(
+                        DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
+                    : ForecastDetection.hint(head, options, number))
         .map(rows::with)
         .orElse(rows);
   }

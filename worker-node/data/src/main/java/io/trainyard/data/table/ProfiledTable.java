@@ -193,6 +193,29 @@ public record ProfiledTable(
     return DataRows.open(text, layout, ragged, skipped);
   }
 
+  /** Passes on the cells of all rows that have the width of the table. */
+  public void forEach(TableText.Rows out) throws IOException {
+    try (DataRows all = rows((line, cells) -> {})) {
+      Row row = new Row();
+      while (all.read(row)) {
+        out.add(IntStream.range(0, layout.width()).mapToObj(i -> row.cell(i).toString()).toList());
+      }
+    }
+  }
+
+  /** Another table that stands for the same file. Its first row has the names of its columns. */
+  public ProfiledTable rewritten(Path folder, TableText.RowSource rows) throws IOException {
+    // Semicolons tell that commas separate decimals.
+    String delimiter = layout.hasSemicolons() ? ";" : ",";
+    TableText other = text.rewritten(folder, delimiter, rows);
+    try {
+      return of(other, delimiter, true, List.of());
+    } catch (IOException | RuntimeException e) {
+      other.close();
+      throw e;
+    }
+  }
+
   /** The number of lines with text below the header that were skipped. */
   int skippedBelowHeader() {
     return notes - layout.notes();

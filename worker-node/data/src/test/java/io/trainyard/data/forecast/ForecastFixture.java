@@ -43,6 +43,11 @@ abstract class ForecastFixture {
 
   /** The caller closes it, unless it is a forecast, which has no files. */
   ParsedDataset read(String text, String... options) throws IOException {
+    return read(text, Optional.empty(), options);
+  }
+
+  ParsedDataset read(String text, Optional<DatasetFile> second, String... options)
+      throws IOException {
     Map<String, String> fields =
         Stream.of(options)
             .map(option -> option.split("=", 2))
@@ -51,7 +56,7 @@ abstract class ForecastFixture {
         new Upload(
             Upload.SentAs.TABLE,
             file(text),
-            Optional.empty(),
+            second,
             UploadOptions.of(fields),
             Files.createTempDirectory(folder, "staged"),
             new StagingLimits(Long.MAX_VALUE, () -> {})));

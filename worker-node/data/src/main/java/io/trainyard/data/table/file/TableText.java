@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,41 @@ public final class TableText implements Closeable {
       converted.close();
       throw e;
     }
+  }
+
+  /** Takes the cells of rows. */
+  @FunctionalInterface
+  public interface Rows {
+    void add(List<String> cells) throws IOException;
+  }
+
+  /** Gives the cells of rows. */
+  @FunctionalInterface
+  public interface RowSource {
+    void writeTo(Rows out) throws IOException;
+  }
+
+  /** Another text that stands for the same file, so it has its name and its warnings. */
+  public TableText rewritten(Path folder, String delimiter, RowSource rows) throws IOException {
+    ConvertedFile.Conversion conversion =
+        path -> {
+          long[] written = {0};
+          try (Writer out = Files.newBufferedWriter(path)) {
+            rows.writeTo(
+                cells -> {
+                  String line =
+                      cells.stream()
+                          .map(cell -> cell.replace("\"", "\"\""))
+                          .collect(Collectors.joining('"' + delimiter + '"', "\"", "\"\n"));
+                  written[0] += line.length();
+                  ConvertedFile.checkSize(name, written[0]);
+                  out.append(line);
+                });
+          }
+          return warnings();
+        };
+    ConvertedFile text = ConvertedFile.convert(Origin.TEXT, folder, conversion);
+    return new TableText(name, text, TextEncoding.detect(name, text.path()));
   }
 
   /** The name of the file for messages. */

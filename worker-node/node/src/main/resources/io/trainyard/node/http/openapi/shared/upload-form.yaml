@@ -14,7 +14,9 @@ multipart/form-data:
       testTable:
         type: string
         contentMediaType: application/octet-stream
-        description: A table with the same columns, used as the test set.
+        description: >-
+          A table with the same columns, used as the test set. For a forecast, it is the plan: the
+          coming rows with the columns that are known in advance, and without the label.
       pictures:
         type: string
         contentMediaType: application/octet-stream
