@@ -1,6 +1,7 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.contract.internal.text.MemberSentence;
+import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -112,6 +113,10 @@ public record EstimateTexts(Translations texts) {
 
   private String words(String key, Estimate estimate) {
     return verdict().withFigures(key, estimate);
+  }
+
+  public SeriesSentences series() {
+    return new SeriesSentences(texts.sentences(), texts.locale());
   }
 
   public VerdictSentences verdict() {

@@ -70,7 +70,7 @@ public final class Translations {
     return ResourceBundle.getBundle(FOLDER + area, locale(), english);
   }
 
-  Locale locale() {
+  public Locale locale() {
     return language.locale();
   }
 }

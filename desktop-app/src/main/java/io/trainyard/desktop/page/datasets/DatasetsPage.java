@@ -74,7 +74,8 @@ public final class DatasetsPage extends TitledPage {
     this.viewModel =
         new DatasetsViewModel(api, context.tasks(), texts, context.notifications()::failed);
     this.previewViewModel = new UploadPreviewViewModel(api, context.tasks(), texts, viewModel);
-    this.preview = new UploadPreviewView(previewViewModel, datasetTexts, this::discard);
+    this.preview =
+        new UploadPreviewView(previewViewModel, datasetTexts, context.activeTheme(), this::discard);
     this.uploadOptions = new UploadOptionsPane(texts, this::upload);
     this.items = new ItemsCards(texts);
     this.details = new DatasetDetailsCard(viewModel, datasetTexts);

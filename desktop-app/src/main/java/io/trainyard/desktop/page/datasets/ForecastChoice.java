@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
@@ -27,20 +28,47 @@ final class ForecastChoice {
   }
 
   private static Optional<Horizon> hinted(UploadPreview preview) {
-    return preview.dataWarnings().stream()
-        .filter(warning -> warning.code().equals(ImportNote.LOOKS_LIKE_FORECAST.name()))
+    return warning(preview, ImportNote.LOOKS_LIKE_FORECAST)
         .map(warning -> warning.values())
         .filter(values -> values.size() > 2 && values.get(1) instanceof Number)
-        .map(values -> new Horizon(((Number) values.get(1)).intValue(), values.get(2).toString()))
+        .map(values -> new Horizon(((Number) values.get(1)).intValue(), values.get(2).toString()));
+  }
+
+  static Optional<DataWarning> warning(UploadPreview preview, ImportNote note) {
+    return preview.dataWarnings().stream()
+        .filter(one -> one.code().equals(note.name()))
         .findFirst();
   }
 
-  /** Keeps the label. Drops the options that a forecast refuses. */
+  /** Whether the columns of the preview are not those of the file, and so cannot be its rows. */
+  static boolean isStacked(UploadPreview preview) {
+    return warning(preview, ImportNote.FORECAST_TIMES_ACROSS)
+        .or(() -> warning(preview, ImportNote.FORECAST_SERIES_ACROSS))
+        .isPresent();
+  }
+
+  /** Fourteen days are not fourteen months, so another step gets its usual horizon. */
+  static UploadOptions reading(
+      UploadOptions options, UploadPreview preview, String field, String value) {
+    Map<String, String> fields = options.fields();
+    fields.put(field, value);
+    fields.remove(field, "");
+    if (fields.containsKey("every") && field.equals("every")) {
+      fields.remove("horizon");
+    } else if (preview.horizon() != null && !UploadOptions.of(fields).series().wantsForecast()) {
+      fields.put("horizon", Integer.toString(preview.horizon().steps()));
+    }
+    return UploadOptions.of(fields);
+  }
+
+  /** Keeps the label, unless the master proposes one. Drops the options that a forecast refuses. */
   static UploadOptions with(UploadOptions options, UploadPreview preview, int steps) {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(ColumnChoice.classColumn(preview))
         .ifPresent(label -> fields.put("label", label));
-    List.of("predict", "testShare").forEach(fields::remove);
+    warning(preview, ImportNote.LOOKS_LIKE_FORECAST)
+        .ifPresent(hint -> fields.putAll(hint.options()));
+    List.of("predict", "testShare", "as", "split").forEach(fields::remove);
     fields.put("horizon", Integer.toString(steps));
     return UploadOptions.of(fields);
   }
@@ -48,8 +76,17 @@ final class ForecastChoice {
   /** Without a horizon, the columns of ids and times would ask for recordings. */
   static UploadOptions without(UploadOptions options) {
     Map<String, String> fields = options.fields();
-    if (fields.remove("horizon") != null) {
-      List.of("idColumn", "timeColumn").forEach(fields::remove);
+    if (options.series().wantsForecast()) {
+      List.of(
+              "horizon",
+              "idColumn",
+              "timeColumn",
+              "every",
+              "combine",
+              "missing",
+              "holidays",
+              "keepPartial")
+          .forEach(fields::remove);
     }
     return UploadOptions.of(fields);
   }

@@ -113,7 +113,8 @@ final class LabelChoice {
   private List<Answer> answers(UploadPreview preview) {
     List<Answer> answers = new ArrayList<>();
     // A table of times and one number can only be forecast.
-    if (preview.horizon() == null || preview.tableColumns().size() > 2) {
+    if (preview.horizon() == null
+        || (preview.tableColumns().size() > 2 && !ForecastChoice.isStacked(preview))) {
       for (LabelKind one : LabelKind.values()) {
         answers.add(new Answer(one, texts.get("datasets.predict." + one.word())));
       }
@@ -133,11 +134,12 @@ final class LabelChoice {
 
   private void chosen() {
     UploadPreview preview = preview();
-    if (showing || preview == null || column.getValue() == null || kind.getValue() == null) {
+    if (showing || preview == null || kind.getValue() == null) {
       return;
     }
     LabelKind wanted = kind.getValue().kind();
-    if (!column.getValue().equals(ColumnChoice.classColumn(preview))) {
+    // Counted rows have no label.
+    if (column.getValue() != null && !column.getValue().equals(ColumnChoice.classColumn(preview))) {
       viewModel.predict(column.getValue());
     } else if (wanted != null && wanted != kindOf(preview)) {
       viewModel.predict(wanted);

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
@@ -21,14 +22,19 @@ final class UploadPreviewView {
    *
    * @param discard discards the upload
    */
-  UploadPreviewView(UploadPreviewViewModel viewModel, DatasetTexts datasetTexts, Runnable discard) {
+  UploadPreviewView(
+      UploadPreviewViewModel viewModel,
+      DatasetTexts datasetTexts,
+      ActiveTheme theme,
+      Runnable discard) {
     this.datasetTexts = datasetTexts;
     question = new QuestionCard(viewModel, datasetTexts);
     items = new ItemsCards(datasetTexts.texts());
     columns = new ColumnsCard(viewModel, datasetTexts.texts());
     columns.node().managedProperty().bind(columns.node().visibleProperty());
     save = new UploadSaveCard(viewModel, datasetTexts, discard);
-    node = new VBox(16, question, items, columns.node(), save.node());
+    Node series = new SeriesCard(viewModel, datasetTexts.texts(), theme);
+    node = new VBox(16, question, series, items, columns.node(), save.node());
     viewModel.upload().addListener((o, before, now) -> now.ifPresent(this::show));
     viewModel.upload().get().ifPresent(this::show);
   }

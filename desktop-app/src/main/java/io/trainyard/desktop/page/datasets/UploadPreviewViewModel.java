@@ -147,6 +147,11 @@ final class UploadPreviewViewModel {
         });
   }
 
+  /** Sets an option that says how rows become series; an empty value leaves it to the master. */
+  void read(String field, String value) {
+    change("", preview -> ForecastChoice.reading(options, preview, field, value));
+  }
+
   void apply(WarningRemedy remedy) {
     change("", preview -> remedy.change().apply(options));
   }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.Buttons;
@@ -12,11 +13,14 @@ import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -47,10 +51,11 @@ final class UploadWarnings extends VBox {
   }
 
   void show(UploadPreview preview) {
+    List<String> rivals = rivals(preview).map(DataWarning::sentence).toList();
     getChildren()
         .setAll(
             preview.warnings().stream()
-                .filter(one -> isImportant(one, preview))
+                .filter(one -> isImportant(one, preview) && !rivals.contains(one))
                 .map(one -> line(one, preview))
                 .toList());
     preview.warnings().stream()
@@ -59,8 +64,45 @@ final class UploadWarnings extends VBox {
             one ->
                 getChildren()
                     .add(LabelFactory.wrapped(new ImportNoteTexts(texts).of(one), "caption")));
+    if (!rivals.isEmpty()) {
+      getChildren().add(0, futureOrRows(preview));
+    }
     showLeftOut(preview);
     setVisible(!getChildren().isEmpty());
+  }
+
+  /** The warnings about the dates of a table, which one question replaces. */
+  private static Stream<DataWarning> rivals(UploadPreview preview) {
+    return Stream.of(ImportNote.LOOKS_LIKE_FORECAST, ImportNote.ORDERED_IN_TIME)
+        .filter(note -> ForecastChoice.offered(preview).isPresent())
+        .flatMap(note -> ForecastChoice.warning(preview, note).stream());
+  }
+
+  private Node futureOrRows(UploadPreview preview) {
+    int steps = ForecastChoice.offered(preview).orElseThrow().steps();
+    DataWarning rows =
+        ForecastChoice.warning(preview, ImportNote.ORDERED_IN_TIME)
+            .orElse(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
+    WarningRemedy future =
+        new WarningRemedy(
+            "datasets.remedy.LOOKS_LIKE_FORECAST",
+            true,
+            options -> ForecastChoice.with(options, preview, steps));
+    VBox box =
+        new VBox(
+            8,
+            LabelFactory.wrapped(texts.get("datasets.futureOrRows"), "note-text"),
+            new FlowPane(
+                8,
+                8,
+                button(future, preview),
+                button(
+                    new WarningRemedy("datasets.rows." + rows.code(), true, rows::applyTo),
+                    preview)));
+    box.setId("future-or-rows");
+    box.getStyleClass().add("note-box");
+    StatusTone.WARNING.applyTo(box);
+    return box;
   }
 
   private void showLeftOut(UploadPreview preview) {

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
@@ -22,14 +20,5 @@ public final class ForecastNotices {
     box.setVisible(visible);
     box.managedProperty().bind(box.visibleProperty());
     return box;
-  }
-
-  /** Gives the reason of the master, before the user has chosen a file in vain. */
-  static void refuseOnnx(PageContext context) {
-    Translations texts = context.texts();
-    String why = texts.sentences().get("reason.FORECAST_WITHOUT_ONNX");
-    context
-        .notifications()
-        .show(UserNotifications.Kind.WARNING, texts.get("models.forecast.noOnnx"), why);
   }
 }

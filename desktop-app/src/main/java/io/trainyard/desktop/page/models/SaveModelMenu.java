@@ -46,6 +46,7 @@ public final class SaveModelMenu extends MenuButton {
     for (ModelFormat format : ModelFormat.values()) {
       MenuItem item = new MenuItem(texts.get(format.titleKey()));
       item.setOnAction(event -> save(Objects.requireNonNull(shown), format));
+      item.setUserData(format);
       getItems().add(item);
     }
   }
@@ -57,13 +58,12 @@ public final class SaveModelMenu extends MenuButton {
 
   void offer(ModelRow finished) {
     shown = finished;
+    getItems().stream()
+        .filter(item -> item.getUserData() == ModelFormat.ONNX)
+        .forEach(item -> item.setVisible(!finished.isForecast()));
   }
 
   private void save(ModelRow row, ModelFormat format) {
-    if (row.isForecast() && format == ModelFormat.ONNX) {
-      ForecastNotices.refuseOnnx(context);
-      return;
-    }
     String title = texts.get("models.saveThis", row.name());
     FileChooser chooser = FileChoosers.file(title);
     chooser.setInitialFileName(format.fileName(row.name()));

@@ -113,7 +113,7 @@ final class AssessmentCard {
   /** Shows an assessment from its first tab on. */
   void show(RunView run, Assessment assessment) {
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
-    showForecasts(run, assessment.forecasts());
+    showForecasts(run, assessment);
     Estimate estimate = assessment.estimate();
     if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
       errors.show(assessment.points(), estimate);
@@ -133,10 +133,11 @@ final class AssessmentCard {
         .ifPresent(this::select);
   }
 
-  private void showForecasts(RunView run, List<ForecastChart> charts) {
+  private void showForecasts(RunView run, Assessment assessment) {
+    List<ForecastChart> charts = assessment.forecasts();
     offer(Tab.BACKTESTS, charts.stream().anyMatch(chart -> !chart.backtests().isEmpty()));
     if (offer(Tab.FORECAST, !charts.isEmpty())) {
-      forecast.show(run, charts);
+      forecast.show(run, assessment);
       card.tools(forecast.tools());
     }
   }

@@ -2,8 +2,13 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.forecast.SeriesScore;
 import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.chart.ForecastPlot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
@@ -11,10 +16,14 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.models.AnswerSaving;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -36,6 +45,8 @@ final class ForecastView extends VBox {
   private final Translations texts;
   private final ComboBox<ForecastChart> series = new ComboBox<>();
   private final Label shortened = LabelFactory.caption("");
+  private final Label figures = LabelFactory.wrapped("", "note-text");
+  private final Map<String, String> figuresByName = new HashMap<>();
   private final Button save;
   private final HBox tools;
   private final ForecastPlot plot;
@@ -59,7 +70,9 @@ final class ForecastView extends VBox {
     name.visibleProperty().bind(series.visibleProperty());
     tools = LabelFactory.line(10, name, series, save);
     setVgrow(plot, Priority.ALWAYS);
-    getChildren().addAll(plot, legend());
+    figures.setId("series-figures");
+    figures.managedProperty().bind(figures.textProperty().isNotEmpty());
+    getChildren().addAll(figures, plot, legend());
   }
 
   private Node legend() {
@@ -80,7 +93,16 @@ final class ForecastView extends VBox {
     return tools;
   }
 
-  void show(RunView run, List<ForecastChart> charts) {
+  void show(RunView run, Assessment assessment) {
+    List<ForecastChart> charts = assessment.forecasts();
+    figuresByName.clear();
+    Optional.ofNullable(assessment.estimate())
+        .map(Estimate::span)
+        .ifPresent(
+            span ->
+                assessment
+                    .series()
+                    .forEach(one -> figuresByName.put(one.name(), figures(one, span))));
     series.getItems().setAll(charts);
     series.getSelectionModel().selectFirst();
     series.setVisible(charts.size() > 1);
@@ -92,6 +114,11 @@ final class ForecastView extends VBox {
         event ->
             new AnswerSaving(context)
                 .saveForecast(save, RunTexts.name(run), file -> write(run, file)));
+  }
+
+  private String figures(SeriesScore score, ForecastSpan span) {
+    SeriesSentences words = new EstimateTexts(texts).series();
+    return words.total(score, span).map(total -> total + " ").orElse("") + words.error(score, span);
   }
 
   /** Blocks. Has all series, also those without a chart. */
@@ -112,6 +139,7 @@ final class ForecastView extends VBox {
 
   private void draw() {
     if (series.getValue() != null) {
+      figures.setText(figuresByName.getOrDefault(series.getValue().name(), ""));
       plot.show(sketch.apply(series.getValue()));
     }
   }

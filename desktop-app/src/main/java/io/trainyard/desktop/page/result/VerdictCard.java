@@ -30,6 +30,7 @@ final class VerdictCard extends VBox {
   private final Consumer<Remedy> apply;
   private final Node improvement;
   private VBox statement = new VBox();
+  private boolean forecast;
 
   /**
    * Creates the card.
@@ -50,6 +51,7 @@ final class VerdictCard extends VBox {
     boolean nearChance = estimate != null && !estimate.beatsBaseline();
     List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
     (nearChance || !leading.isEmpty() ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
+    forecast = EstimateTexts.isForecast(estimate);
     getChildren().setAll(leading.stream().map(this::line).toList());
     statement =
         estimate == null
@@ -61,10 +63,11 @@ final class VerdictCard extends VBox {
         .forEach(finding -> getChildren().add(line(finding)));
   }
 
-  /** Adds a line to the verdict that is shown, if the model has trees. */
+  /** Adds a line to the verdict that is shown, if the model has trees or several series. */
   void showMembers(Assessment assessment) {
     words
         .members(assessment)
+        .or(() -> words.series().worst(assessment))
         .ifPresent(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
@@ -92,6 +95,8 @@ final class VerdictCard extends VBox {
     Remedy remedy = finding.remedy();
     texts
         .find("result.remedy." + remedy.action())
+        // Older versions proposed this, but the data of a forecast cannot be changed.
+        .filter(title -> !(forecast && remedy.action().equals("add-data")))
         .ifPresent(title -> line.getChildren().add(button(title, remedy)));
     return line;
   }

@@ -46,9 +46,7 @@ class SaveModelMenuTest {
             run -> run.withObject("/result").putPOJO("estimate", forecast)));
 
     assertThat(api.requests).singleElement().asString().contains(" DL4J ");
-    assertThat(window.notifications())
-        .extracting(Notification::kind)
-        .containsExactly(Kind.WARNING, Kind.WARNING);
+    assertThat(window.notifications()).extracting(Notification::kind).containsExactly(Kind.WARNING);
   }
 
   private void saveAll(RunView run) throws Exception {
@@ -62,7 +60,7 @@ class SaveModelMenuTest {
                     api,
                     chooser -> folder.resolve(chooser.getInitialFileName()).toFile());
             menu.show(run);
-            menu.getItems().forEach(item -> item.fire());
+            menu.getItems().filtered(item -> item.isVisible()).forEach(item -> item.fire());
             window.tasks().doAll();
             return menu;
           });
