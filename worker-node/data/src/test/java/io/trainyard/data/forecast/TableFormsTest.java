@@ -298,8 +298,8 @@ class TableFormsTest extends ForecastFixture {
 
   @Test
   void withoutAHorizonTheRowsStayRowsAndTheHintLeadsToTheForecast() throws IOException {
-    for (String table : List.of(products().replace("Total", "label"), hours(hour -> hour))) {
-      try (ParsedDataset rows = read(table)) {
+    for (String table : List.of(products().replace("apples", "load"), hours(hour -> hour))) {
+      try (ParsedDataset rows = read(table, "label=load")) {
         DataWarning hint = rows.arrangement().warnings().get(0);
         String[] proposed =
             hint.options().entrySet().stream().map(Object::toString).toArray(String[]::new);
