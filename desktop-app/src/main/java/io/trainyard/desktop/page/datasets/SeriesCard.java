@@ -70,7 +70,11 @@ final class SeriesCard extends VBox {
     HBox.setHgrow(sentence, Priority.ALWAYS);
     getChildren()
         .addAll(
-            LabelFactory.line(8, sentence, name, sample), plot(theme), choices, keepPartial, refusal);
+            LabelFactory.line(8, sentence, name, sample),
+            plot(theme),
+            choices,
+            keepPartial,
+            refusal);
     Stream.of(this, name, sample, keepPartial, refusal)
         .forEach(node -> node.managedProperty().bind(node.visibleProperty()));
     getStyleClass().add("card");

@@ -1,9 +1,9 @@
 package io.trainyard.data.forecast;
 
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
@@ -174,7 +174,7 @@ public final class TableForms implements Closeable {
   private void requireTimes() {
     List<TableColumn> time = now.time();
     TableColumn column = time.isEmpty() ? now.head().columns().get(0) : time.get(0);
-    if (time.size() == 1 && column.syntax() != null || now.hasDates()) {
+    if ((time.size() == 1 && column.syntax() != null) || now.hasDates()) {
       return;
     }
     CellParser parser = TimeCells.parser(NumericColumnFormat.DATE_YEAR_FIRST);

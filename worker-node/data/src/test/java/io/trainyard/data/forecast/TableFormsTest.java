@@ -80,7 +80,8 @@ class TableFormsTest extends ForecastFixture {
         .isEqualTo(60);
     assertThat(next(model(dataset))).isEqualTo("2024-02-26");
     assertThat(codes(dataset)).contains("FORECAST_PERIODS");
-    assertThat(newer(model(dataset), "when,orders\n" + format.formatted(2024, 9) + ",3600\n").values())
+    assertThat(
+            newer(model(dataset), "when,orders\n" + format.formatted(2024, 9) + ",3600\n").values())
         .hasSize(61)
         .endsWith(3600);
   }
