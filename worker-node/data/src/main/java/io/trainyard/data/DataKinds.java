@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
@@ -85,6 +86,16 @@ public final class DataKinds {
     List<Integer> shape = dataset.training().itemShape().dimensions();
     return orPlain(dataset.preparation(), shape, dataset.balance().names())
         .match(new Kinds(dataset.features()));
+  }
+
+  /** The oldest format in which exports can hold a dataset, and workers can read it. */
+  public static int formatOf(DatasetManifest manifest) {
+    boolean plain =
+        manifest.labelFloats() == null
+            && manifest.version() == null
+            && TagLabel.of(manifest.preparation()) == null
+            && manifest.testDrawn() == null;
+    return Math.max(plain ? 2 : 3, of(manifest).format());
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */

@@ -1,8 +1,8 @@
 package io.trainyard.contract.forecast;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the estimate of a forecast is about.

@@ -1,7 +1,7 @@
 package io.trainyard.contract.model;
 
-import io.trainyard.contract.forecast.ForecastTotal;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.contract.run.ModelType;
 import java.util.List;
@@ -60,11 +60,35 @@ public record PredictionList(
       long iteration,
       double milliseconds,
       boolean loaded) {
-    this(predictions, notes, runId, runName, model, stage, blobId, epoch, iteration, milliseconds, loaded, List.of());
+    this(
+        predictions,
+        notes,
+        runId,
+        runName,
+        model,
+        stage,
+        blobId,
+        epoch,
+        iteration,
+        milliseconds,
+        loaded,
+        List.of());
   }
 
   public PredictionList withTotals(List<ForecastTotal> sums) {
-    return new PredictionList(predictions, notes, runId, runName, model, stage, blobId, epoch, iteration, milliseconds, loaded, sums);
+    return new PredictionList(
+        predictions,
+        notes,
+        runId,
+        runName,
+        model,
+        stage,
+        blobId,
+        epoch,
+        iteration,
+        milliseconds,
+        loaded,
+        sums);
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.trainyard.contract.score;
 
-import io.trainyard.contract.forecast.SeriesScore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.SeriesScore;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import java.util.List;
@@ -80,7 +80,21 @@ public record Assessment(
       List<ConfusionCell> confusion,
       List<MemberScore> members,
       List<ForecastChart> forecasts) {
-    this(estimate, findings, classes, curve, points, importance, mistakes, doubtfulLabels, columns, verdict, confusion, members, forecasts, List.of());
+    this(
+        estimate,
+        findings,
+        classes,
+        curve,
+        points,
+        importance,
+        mistakes,
+        doubtfulLabels,
+        columns,
+        verdict,
+        confusion,
+        members,
+        forecasts,
+        List.of());
   }
 
   /** An assessment without a verdict and a confusion matrix. */

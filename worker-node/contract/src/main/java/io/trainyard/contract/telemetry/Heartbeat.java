@@ -32,6 +32,7 @@ public sealed interface Heartbeat {
    * @param leaving true in the last heartbeat before an orderly shutdown, else omitted
    * @param computer on which the worker runs; null from workers that do not know its name
    * @param helpedRunId the run of another worker for which it works at present
+   * @param format the newest format of datasets that it reads; null from 0.3.0 and older
    */
   record OfWorker(
       Owner owner,
@@ -47,12 +48,47 @@ public sealed interface Heartbeat {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean leaving,
       Instant at,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Computer computer,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String helpedRunId)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String helpedRunId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer format)
       implements Heartbeat {
     public OfWorker {
       partitions = List.copyOf(partitions);
       runs = List.copyOf(runs);
       claims = List.copyOf(claims);
+    }
+
+    /** A heartbeat that states no format. */
+    public OfWorker(
+        Owner owner,
+        long foldedOffset,
+        String address,
+        String device,
+        int slots,
+        int freeSlots,
+        List<Integer> partitions,
+        List<RunProgress> runs,
+        List<String> claims,
+        boolean withoutJournal,
+        @Nullable Boolean leaving,
+        Instant at,
+        @Nullable Computer computer,
+        @Nullable String helpedRunId) {
+      this(
+          owner,
+          foldedOffset,
+          address,
+          device,
+          slots,
+          freeSlots,
+          partitions,
+          runs,
+          claims,
+          withoutJournal,
+          leaving,
+          at,
+          computer,
+          helpedRunId,
+          null);
     }
 
     /** The heartbeat of a worker that helps no other. */
@@ -133,7 +169,8 @@ public sealed interface Heartbeat {
           leaving,
           at,
           where,
-          helpedRunId);
+          helpedRunId,
+          format);
     }
   }
 

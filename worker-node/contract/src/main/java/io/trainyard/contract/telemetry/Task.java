@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the run cannot be trained, which the master has found out. Only an owner can
  *     fail a run, so the worker claims the attempt and reports this. Null in all other tasks
  * @param earlier the estimate of a model of an earlier version of the dataset, if there is one
- * @param forecast true if the dataset is one, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Task(
@@ -24,19 +23,7 @@ public record Task(
     String datasetId,
     long openedAt,
     @Nullable RunError failure,
-    @Nullable Estimate earlier,
-    @Nullable Boolean forecast) {
-
-  public Task(
-      String runId,
-      int attempt,
-      RunSpec spec,
-      String datasetId,
-      long openedAt,
-      @Nullable RunError failure,
-      @Nullable Estimate earlier) {
-    this(runId, attempt, spec, datasetId, openedAt, failure, earlier, null);
-  }
+    @Nullable Estimate earlier) {
 
   public Task(
       String runId,

@@ -79,6 +79,11 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
     return fits ? Optional.empty() : Optional.of("its examples do not fit its series");
   }
 
+  @Override
+  public int format() {
+    return forecast.source().reading() == null ? 3 : 4;
+  }
+
   /** A forecast needs a whole history, so there is nothing to make of single items. */
   @Override
   public ItemPreparer preparer(ItemShape shape) {

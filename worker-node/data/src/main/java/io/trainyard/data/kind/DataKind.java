@@ -70,9 +70,9 @@ public interface DataKind {
   /** What is wrong with the items that a manifest from another cluster describes. */
   Optional<String> importFault(DatasetManifest manifest);
 
-  /** Whether version 0.2.0, which refuses unknown fields, can import this preparation. */
-  default boolean fitsExportFormat2() {
-    return false;
+  /** The oldest format that holds this preparation: 2 is that of 0.2.0, 3 of 0.3.0, 4 of 0.4.0. */
+  default int format() {
+    return 3;
   }
 
   /** A new preparer for the items of one request to a model. */

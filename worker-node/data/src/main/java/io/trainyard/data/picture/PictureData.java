@@ -46,8 +46,8 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   }
 
   @Override
-  public boolean fitsExportFormat2() {
-    return true;
+  public int format() {
+    return 2;
   }
 
   @Override

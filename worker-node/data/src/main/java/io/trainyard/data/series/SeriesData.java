@@ -47,8 +47,8 @@ public record SeriesData(SeriesPreparation series) implements DataKind {
   }
 
   @Override
-  public boolean fitsExportFormat2() {
-    return series.source().sensors() == null;
+  public int format() {
+    return series.source().sensors() == null ? 2 : 3;
   }
 
   @Override

@@ -71,8 +71,8 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
   }
 
   @Override
-  public boolean fitsExportFormat2() {
-    return !table.derivesInputs();
+  public int format() {
+    return table.derivesInputs() ? 3 : 2;
   }
 
   @Override

@@ -177,7 +177,7 @@ class ReadingRulesTest extends ReadingFixture {
   void aDayWithoutMeasurementsIsNotClosed(String name, String option) throws IOException {
     ForecastPreparation model = model(daily(name, 60, i -> i % 7 != 6, i -> 1 + i % 9), option);
 
-    assertThat(preview(model).sentence()).isEqualTo("The value of " + name + " for each day.");
+    assertThat(preview(model).sentence()).isEqualTo("One value for each day.");
   }
 
   @Test
@@ -185,7 +185,7 @@ class ReadingRulesTest extends ReadingFixture {
     ForecastPreparation model =
         model(daily("ACME", 96, i -> i % 7 < 5 && i != 14, i -> 50 + i / 10.0));
 
-    assertThat(preview(model).sentence()).isEqualTo("The value of ACME for each working day.");
+    assertThat(preview(model).sentence()).isEqualTo("One value for each working day.");
     assertThat(first(model).values()[10]).isNaN();
   }
 

@@ -17,9 +17,9 @@ public interface DatasetReadiness {
     return List.of();
   }
 
-  /** For a dataset that has been looked up. */
-  default boolean isForecast(String datasetId) {
-    return false;
+  /** The format that a worker must know for a dataset; 0 until that has been looked up. */
+  default int format(String datasetId) {
+    return 0;
   }
 
   /** The state of a dataset. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Assigns queued runs to workers. A pure function of the run registry and the heartbeats. */
@@ -31,12 +32,14 @@ final class DispatchPlan {
    *
    * @param workers live workers whose heartbeats show their current free slots
    * @param ready the dataset of a run that may start now; empty if the run must wait
+   * @param canRead whether a worker can train on a dataset
    * @param pending the event for a run that is still on its way to the journal
    */
   static List<PlannedAttempt> plan(
       RunRegistry registry,
       List<Heartbeat.OfWorker> workers,
       Function<Run, Optional<String>> ready,
+      BiPredicate<Heartbeat.OfWorker, String> canRead,
       Function<String, Optional<JournalEvent>> pending) {
     Map<String, Integer> free = freeSlots(registry, workers);
     if (free.values().stream().noneMatch(slots -> slots > 0)) {
@@ -54,17 +57,21 @@ final class DispatchPlan {
     List<PlannedAttempt> attempts = new ArrayList<>();
     for (String runId : undecided) {
       Run run = registry.find(runId).orElseThrow();
-      Optional<Heartbeat.OfWorker> slot =
-          workers.stream()
-              .filter(w -> free.getOrDefault(w.owner().workerId(), 0) > 0)
-              .min(workerPreference(run));
-      if (slot.isEmpty()) {
+      List<Heartbeat.OfWorker> idle =
+          workers.stream().filter(w -> free.getOrDefault(w.owner().workerId(), 0) > 0).toList();
+      if (idle.isEmpty()) {
         break;
       }
-      Optional<String> dataset = ready.apply(run);
-      if (dataset.isPresent()) {
-        attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, slot.get(), dataset.get()));
-        free.merge(slot.get().owner().workerId(), -1, Integer::sum);
+      String dataset = ready.apply(run).orElse(null);
+      if (dataset != null) {
+        idle.stream()
+            .filter(worker -> canRead.test(worker, dataset))
+            .min(workerPreference(run))
+            .ifPresent(
+                worker -> {
+                  attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
+                  free.merge(worker.owner().workerId(), -1, Integer::sum);
+                });
       }
     }
     return attempts;

@@ -55,7 +55,12 @@ final class Dispatcher {
 
   /** Opens attempts for queued runs on free slots. */
   void dispatch(RunRegistry registry) {
-    DispatchPlan.plan(registry, availableWorkers(), waitReasons::readyDataset, decisions::pending)
+    DispatchPlan.plan(
+            registry,
+            availableWorkers(),
+            waitReasons::readyDataset,
+            waitReasons::canRead,
+            decisions::pending)
         .forEach(attempt -> open(attempt, registry));
   }
 
@@ -104,8 +109,7 @@ final class Dispatcher {
             attempt.datasetId(),
             openedAt,
             runFailure,
-            earlier,
-            waitReasons.isForecast(attempt.datasetId()) ? true : null);
+            earlier);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
     var unused =

@@ -6,16 +6,21 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
 public final class WaitReasons {
+  /** The format that counts for a worker of 0.3.0 or older. */
+  private static final int UNSTATED = 3;
+
   private final DatasetReadiness datasets;
   private final WeightsReadiness weights;
   private final WorkerRegistry workers;
@@ -42,9 +47,9 @@ public final class WaitReasons {
       return Optional.empty();
     }
     if (run.datasetId() != null) {
-      // The task needs the earlier versions, which a look-up finds.
+      // A look-up finds the earlier versions and the format.
       boolean unknown =
-          run.spec().newerDataset() != null
+          (run.spec().newerDataset() != null || run.spec().labelKind() != null)
               && datasets.lookUp(run.datasetId()) instanceof DatasetReadiness.Answer.Pending;
       return unknown ? Optional.empty() : Optional.of(run.datasetId());
     }
@@ -63,8 +68,9 @@ public final class WaitReasons {
             .map(RunResult::estimate);
   }
 
-  boolean isForecast(String datasetId) {
-    return datasets.isForecast(datasetId);
+  /** A worker of an older version would ignore a part of the dataset, and store a wrong model. */
+  boolean canRead(Heartbeat.OfWorker worker, String datasetId) {
+    return datasets.format(datasetId) <= Objects.requireNonNullElse(worker.format(), UNSTATED);
   }
 
   /** Why a run that may start has to fail at once; empty if it can train. */
@@ -89,8 +95,10 @@ public final class WaitReasons {
           "retries in " + seconds + " s; " + run.reason(),
           CodedReason.of(ReasonCode.RETRY, seconds, run.attemptNumber()));
     }
-    if (run.datasetId() == null) {
+    String datasetId = run.datasetId();
+    if (datasetId == null) {
       DatasetReadiness.Answer answer = datasets.lookUp(run.spec().dataset());
+      datasetId = answer instanceof DatasetReadiness.Answer.Ready ready ? ready.datasetId() : "";
       if (answer instanceof DatasetReadiness.Answer.Pending pending) {
         return pending.reason();
       }
@@ -100,14 +108,19 @@ public final class WaitReasons {
     }
     return weightsOf(run) instanceof WeightsReadiness.Answer.Pending pending
         ? pending.reason()
-        : explainSlots(run, registry);
+        : explainSlots(run, datasetId, registry);
   }
 
-  private StateExplanation explainSlots(Run run, RunRegistry registry) {
-    long live = workers.all().stream().filter(workers::isUp).count();
+  private StateExplanation explainSlots(Run run, String datasetId, RunRegistry registry) {
+    List<WorkerRegistry.ReceivedHeartbeat> up =
+        workers.all().stream().filter(workers::isUp).toList();
+    long live = up.size();
     if (live == 0) {
       return StateExplanation.of(
           workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
+    }
+    if (up.stream().noneMatch(one -> canRead(one.heartbeat(), datasetId))) {
+      return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);
     return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));

@@ -11,19 +11,15 @@ import io.trainyard.contract.telemetry.Task;
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
  * Workers before version 3 would misread labels that are stored as floats or tags, and store models
  * without the derived inputs of their columns. They know neither trees nor folds that learn the
- * test items. Before version 4, they would store a forecast without the reading of its rows.
+ * test items.
  */
 final class RecordProtocol {
   private static final int WITH_SEARCHES = 2;
   private static final int WITH_NEWER_DATASETS = 3;
-  private static final int WITH_SERIES_READING = 4;
 
   private RecordProtocol() {}
 
   static int of(Object value) {
-    if (value instanceof Task task && task.forecast() != null) {
-      return WITH_SERIES_READING;
-    }
     if (value instanceof Task task
         && (task.spec().labelKind() != null
             || task.spec().newerDataset() != null

@@ -8,13 +8,12 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.ForecastPreparation;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
@@ -45,6 +44,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,9 +52,6 @@ import org.jspecify.annotations.Nullable;
  * of metrics in memory, whatever the size. Blocking; safe for use by any thread.
  */
 public final class Exporter {
-  private static final int OLDER_FORMAT = 2;
-  private static final int FORMAT_WITHOUT_READING = 3;
-
   private final Supplier<RunRegistry> registry;
   private final ExportSource source;
   private final Cluster cluster;
@@ -133,38 +130,23 @@ public final class Exporter {
 
   /** The oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
-    // Without its dataset, nothing tells how a forecast reads its rows.
-    if (runs.stream().anyMatch(run -> isForecast(run) && !datasets.contains(run.datasetId()))
-        || datasets.stream().map(source::manifest).anyMatch(Exporter::hasReading)) {
-      return ExportIndex.FORMAT;
-    }
-    return runs.stream()
-                .allMatch(
-                    run ->
-                        run.spec().newerDataset() == null && !run.spec().hyperparameters().trees())
-            && datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
-        ? OLDER_FORMAT
-        : FORMAT_WITHOUT_READING;
+    return IntStream.concat(
+            datasets.stream().map(source::manifest).mapToInt(DataKinds::formatOf),
+            runs.stream().mapToInt(Exporter::formatOf))
+        .max()
+        .orElseThrow();
   }
 
-  private static boolean isForecast(Run run) {
-    return Optional.ofNullable(run.result())
+  /** Only forecasts that know the reading of their rows have details. */
+  private static int formatOf(Run run) {
+    if (Optional.ofNullable(run.result())
         .map(RunResult::estimate)
         .map(Estimate::span)
-        .isPresent();
-  }
-
-  private static boolean hasReading(DatasetManifest manifest) {
-    return manifest.preparation() instanceof ForecastPreparation one
-        && one.source().reading() != null;
-  }
-
-  private static boolean fitsOlderFormat(DatasetManifest manifest) {
-    return manifest.labelFloats() == null
-        && manifest.version() == null
-        && TagLabel.of(manifest.preparation()) == null
-        && manifest.testDrawn() == null
-        && DataKinds.of(manifest).fitsExportFormat2();
+        .map(ForecastSpan::details)
+        .isPresent()) {
+      return 4;
+    }
+    return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

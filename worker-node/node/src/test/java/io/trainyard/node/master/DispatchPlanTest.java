@@ -78,6 +78,20 @@ class DispatchPlanTest {
   }
 
   @Test
+  void newerDatasetWaitsForAWorkerThatReadsItAndLetsOthersStart() {
+    Owner older = scenario.worker("worker-1");
+    Owner upgraded = scenario.worker("worker-2");
+    scenario.submitted("a").submitted("b");
+    Function<Run, Optional<String>> ready =
+        run -> Optional.of(run.id().equals("a") ? "newer" : "d");
+
+    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 1)), ready))
+        .containsExactly("a on worker-2", "b on worker-1");
+    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 0)), ready))
+        .containsExactly("b on worker-1");
+  }
+
+  @Test
   void slotOfAPendingOpeningIsNotUsedTwice() {
     Owner one = scenario.worker("worker-1");
     Owner two = scenario.worker("worker-2");
@@ -118,7 +132,14 @@ class DispatchPlanTest {
       List<Heartbeat.OfWorker> workers,
       Function<Run, Optional<String>> ready,
       Function<String, Optional<JournalEvent>> pending) {
-    return DispatchPlan.plan(scenario.registry(), workers, ready, pending).stream()
+    return DispatchPlan.plan(
+            scenario.registry(),
+            workers,
+            ready,
+            (worker, dataset) ->
+                !dataset.equals("newer") || worker.owner().workerId().equals("worker-2"),
+            pending)
+        .stream()
         .map(o -> o.run().id() + " on " + o.worker().owner().workerId())
         .toList();
   }

@@ -67,9 +67,4 @@ class RecordProtocolTest {
     assertThat(Json.text(Submitted.of("a", tags, "hash"))).doesNotContain("TAGS");
     assertThat(RecordProtocol.of(new Task("a", 1, tags, "d", 7))).isEqualTo(3);
   }
-
-  @Test
-  void olderWorkersGetNoForecast() {
-    assertThat(RecordProtocol.of(new Task("a", 1, USUAL, "d", 7, null, null, true))).isEqualTo(4);
-  }
 }

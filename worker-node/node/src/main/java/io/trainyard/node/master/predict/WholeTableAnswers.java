@@ -1,8 +1,8 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.forecast.ForecastTotal;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.data.kind.Item;
