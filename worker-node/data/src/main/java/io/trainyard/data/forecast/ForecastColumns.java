@@ -69,16 +69,19 @@ record ForecastColumns(
     ToDoubleFunction<Row> times = times(time, format);
     ReadingOptions reading =
         Objects.requireNonNullElse(options.series().reading(), ReadingOptions.NONE);
+    boolean countable = reading.combine() == null && isCrowded(head, times);
     TableColumn label =
         reading.combine() == Combine.COUNT
             ? null
-            : label(
-                head,
-                options.label(),
-                time,
-                times,
-                others,
-                reading.combine() == null && isCrowded(head, times));
+            : label(head, options.label(), time, times, others, countable);
+    List<TableColumn> words = others.stream().filter(one -> one.use() != ColumnUse.NUMBER).toList();
+    // Where each series has one row at a time, a name such as visitor_no means a quantity.
+    if (label == null
+        && countable
+        && words.size() < others.size()
+        && !IdDetection.find(head, times, words).isEmpty()) {
+      label = label(head, options.label(), time, times, others, false);
+    }
     others.remove(label);
     return new ForecastColumns(
         head, time, format, label, given.isEmpty() ? IdDetection.find(head, times, others) : given);

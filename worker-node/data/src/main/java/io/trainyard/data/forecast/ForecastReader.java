@@ -1,6 +1,8 @@
 package io.trainyard.data.forecast;
 
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -62,8 +65,11 @@ public final class ForecastReader {
     TimeStep wanted = guess.step(detection);
     SeriesGrid grid = wanted.equals(step) ? own : new SeriesGrid(rows, wanted);
     int far = Objects.requireNonNullElse(options.series().horizon(), Integer.MAX_VALUE);
-    return dataset(
-        grid, MadeSeries.of(grid, guess.reading(grid), columns.labelName(), far, one -> one));
+    SeriesReading reading = guess.reading(grid);
+    ParsedDataset dataset = dataset(grid, MadeSeries.of(grid, reading, far, one -> one));
+    return grid != own && guess.sumsUnequalParts(reading)
+        ? dataset.with(DataWarning.of(ImportNote.FORECAST_UNEVEN, Map.of("combine", "mean")))
+        : dataset;
   }
 
   private ReadingOptions asked() {

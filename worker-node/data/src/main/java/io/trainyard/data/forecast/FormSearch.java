@@ -1,5 +1,6 @@
 package io.trainyard.data.forecast;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -8,10 +9,14 @@ import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,22 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
   private static boolean is(TableColumn column, @Nullable String asked) {
     return asked != null
         && (column.name().equalsIgnoreCase(asked.strip()) || asked.equals(column.index() + 1 + ""));
+  }
+
+  /** A rewriting moves columns, so their numbers would mean others. */
+  UploadOptions optionsByName() {
+    UnaryOperator<String> name = asked -> named(asked).map(TableColumn::name).orElse(asked);
+    Map<String, String> fields = options.fields();
+    for (String field : List.of("label", "timeColumn", "idColumn")) {
+      fields.computeIfPresent(
+          field,
+          (key, asked) ->
+              Stream.of(asked.split(",", -1)).map(name).collect(Collectors.joining(",")));
+    }
+    Map<String, ColumnUse> uses = new TreeMap<>();
+    options.columnUses().forEach((asked, use) -> uses.put(name.apply(asked), use));
+    fields.put("columnUses", Json.text(uses));
+    return UploadOptions.of(fields);
   }
 
   /** The columns with cells, for which the user or the model has no other use. */

@@ -16,8 +16,9 @@ enum LabelName {
   TOTAL("(sub|line)?total\\S*|sum|amount|sold|gesamt\\S*|\\S*summe|\\S*betrag"),
   STOCK("(stock|inventory|balance)(?! (price|index))|on hand|\\S*bestand|kontostand|saldo"),
   LEVEL(
-      "temp|temperatur\\S*|\\S*(temperatur|price|preis|kurs|speed|humidity|feuchte|pressure)s?"
-          + "|\\S{2,}rate|level|score|rating|index|close"),
+      "(\\S*temp[cf]?|temperatur\\S*|humid\\S*|level|score|rating|index|close"
+          + "|\\S*(temperatur|price|preis|kurs|speed|humidity|feuchte|pressure)s?"
+          + "|(?!corpo|mode|sepa|accu)\\S{2,}rate)(?!.* (sales|revenue|units|quantity|orders)$)"),
   AMOUNT("sales|revenue|profit|units|quantity|qty|count|orders|\\S*(umsatz|absatz|menge|anzahl)"),
   DOCUMENT("receipt|invoice|order|ticket|transaction|bon|beleg|rechnung"),
   OTHER("");

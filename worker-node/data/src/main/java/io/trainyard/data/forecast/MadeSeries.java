@@ -27,11 +27,7 @@ record MadeSeries(List<Series> series, SeriesReading reading, @Nullable String b
 
   /** {@code withPast} puts the history of a model in front of a series. */
   static MadeSeries of(
-      SeriesGrid grid,
-      SeriesReading reading,
-      String label,
-      int horizon,
-      UnaryOperator<Series> withPast) {
+      SeriesGrid grid, SeriesReading reading, int horizon, UnaryOperator<Series> withPast) {
     TimeStep step = grid.step();
     DoubleSummaryStatistics times = grid.rows().valueTimes().summaryStatistics();
     PartialPeriods partial = new PartialPeriods(step, reading);
@@ -41,8 +37,7 @@ record MadeSeries(List<Series> series, SeriesReading reading, @Nullable String b
         grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
             .map(one -> withPast.apply(one.from(start)))
             .toList();
-    boolean unfinished =
-        times.getCount() > 0 && partial.isUnfinished(all, times.getMax(), LabelName.of(label));
+    boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
     List<Series> whole =
         all.stream().map(one -> one.end() > end ? one.withZeros(time -> false, end) : one).toList();

@@ -64,8 +64,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
       if (source.reading() == null) {
         return checked(model, asReleased(grid, source.sums(), withPast, byId.keySet()), notes);
       }
-      MadeSeries made =
-          MadeSeries.of(grid, source.reading(), source.label(), model.horizon(), withPast);
+      MadeSeries made = MadeSeries.of(grid, source.reading(), model.horizon(), withPast);
       made.warnings(grid, source.label()).stream()
           .filter(
               warning ->

@@ -1,13 +1,11 @@
 package io.trainyard.data.forecast;
 
-import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.forecast.TimeStep.Unit;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongToDoubleFunction;
@@ -69,15 +67,13 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
   }
 
   /** Whether the period of the latest row is to be left out. */
-  boolean isUnfinished(List<Series> all, double latest, LabelName name) {
+  boolean isUnfinished(List<Series> all, double latest) {
     if (reading.asked().keepPartial() != null) {
       return !reading.asked().keepPartial();
     }
-    Combine meant =
-        Optional.ofNullable(reading.asked().combine()).or(name::combine).orElse(Combine.SUM);
     return reading.parts() != null
         ? lacksRows(latest, 1)
-        : meant.addsUp()
+        : reading.combine().addsUp()
             && LONG_STEPS.contains(step.word())
             && breaksOff(all, step.indexOf(latest));
   }

@@ -58,6 +58,17 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
         null);
   }
 
+  /** For a longer step than the rows have: four or five weeks in a month, or days of no value. */
+  boolean sumsUnequalParts(SeriesReading reading) {
+    List<Series> all = own.series(Combine.MEAN);
+    List<Integer> closed = ClosedTimes.find(all, own.step());
+    return reading.combine().addsUp()
+        && ((own.step().unit() == TimeStep.Unit.DAY && own.step().count() > 1)
+            || (reading.missing() == Missing.UNKNOWN
+                && all.stream()
+                    .anyMatch(one -> one.gaps(ClosedTimes.of(one, own.step(), closed)) > 0)));
+  }
+
   private Combine combine() {
     return Optional.ofNullable(asked.combine())
         .or(() -> isStockOfItems() ? Optional.of(Combine.SUM) : name.combine())

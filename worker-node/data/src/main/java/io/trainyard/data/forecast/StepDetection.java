@@ -109,6 +109,7 @@ record StepDetection(List<double[]> times) {
     if (own.timeAt(0).isEmpty()
         || (own.unit() == Unit.MONTH
             && (wanted.unit() != Unit.MONTH || own.count() > wanted.count()))
+        || (own.unit() == Unit.DAY && wanted.unit() == Unit.DAY && own.count() > wanted.count())
         || (every == Every.HOUR && all().allMatch(time -> time % DAY == 0))) {
       throw DatasetErrors.invalidOption("every", ReasonCode.FORECAST_TOO_FINE);
     }

@@ -127,6 +127,9 @@ public final class TableForms implements Closeable {
     } catch (TrainyardException notThatForm) {
       // Nobody has asked for a forecast, so a wrong guess must not refuse the table.
       forms.notes.clear();
+    } catch (IOException | RuntimeException e) {
+      forms.close();
+      throw e;
     }
     return forms;
   }
@@ -159,7 +162,7 @@ public final class TableForms implements Closeable {
     for (Function<FormSearch, Optional<Rewriting>> form : FORMS) {
       Rewriting found = form.apply(now).orElse(null);
       if (found != null) {
-        goOnWith(found.applyTo(now.head(), onlyHead, folder), found.applyTo(now.options()));
+        goOnWith(found.applyTo(now.head(), onlyHead, folder), found.applyTo(now.optionsByName()));
         notes.add(0, found.note());
       }
     }

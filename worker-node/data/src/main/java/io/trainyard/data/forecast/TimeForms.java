@@ -9,7 +9,6 @@ import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.column.TableColumn;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,11 +95,19 @@ final class TimeForms {
   /** Up to 12, the numbers are months, unless the name or the model says otherwise. */
   private static boolean hasBareWeeks(FormSearch table, TableColumn column) {
     return table.most(column, 0.99, cell -> NamedPeriod.bareWeek(cell).isPresent())
+        && !(table.head().distinct(column) > 1 && table.most(column, 1, TimeForms::isSeason))
         && (table.model() != null
             ? table.model().step().unit() == TimeStep.Unit.DAY
             : WEEK_NAME.matcher(column.name()).matches()
                 || !table.most(
                     column, MOST, cell -> cell.matches("(\\d{4}\\D?)?(0?\\d|1[0-2])(\\D\\d{4})?")));
+  }
+
+  /** Such as 2024-25. */
+  private static boolean isSeason(String cell) {
+    return cell.matches("\\d{4}\\D\\d\\d")
+        && (Integer.parseInt(cell.substring(0, 4)) + 1) % 100
+            == Integer.parseInt(cell.substring(5));
   }
 
   /** Whatever their columns are called. A year may stand only in the row of its first month. */
@@ -208,14 +215,12 @@ final class TimeForms {
                 .filter(one -> parts.indexOf(one) < 1)
                 .map(one -> parts.contains(one) ? first : cells.get(one.index()))
                 .toList();
-    Map<String, String> options = new HashMap<>(Map.of("timeColumn", name));
-    table.named(table.options().label()).ifPresent(label -> options.put("label", label.name()));
     String last = parts.get(parts.size() - 1).name();
     String all = String.join(", ", parts.stream().map(TableColumn::name).toList());
     return new Rewriting(
         row.apply(table.names(), name),
         cells -> List.of(row.apply(cells, time.apply(cells))),
-        options,
+        Map.of("timeColumn", name),
         DataWarning.of(ImportNote.FORECAST_TIME_JOINED, Map.of("idColumn", last), all, last));
   }
 

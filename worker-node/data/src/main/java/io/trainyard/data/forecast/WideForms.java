@@ -154,7 +154,7 @@ final class WideForms {
                         .results()
                         .map(MatchResult::group)
                         .toList());
-    return numbers.size() > 1
+    return numbers.stream().filter(one -> one.profile().varies()).count() > 1
         && (asked == null || asked.combine() != ReadingOptions.Combine.COUNT)
         && times >= 0.95 * head.rows().size()
         && measures.distinct().count() == 1;

@@ -33,6 +33,11 @@ class ReadingRulesTest extends ReadingFixture {
     "Stückpreis, MEAN, 4",
     "avg_sales, MEAN, 4",
     "tempC, MEAN, 4",
+    "airtemp, MEAN, 4",
+    "humid, MEAN, 4",
+    "corporate_sales, SUM, 80",
+    "full_price_sales, SUM, 80",
+    "sales_price, MEAN, 4",
     "UNRATE, MEAN, 4",
     "load%, MEAN, 4",
     "stock, LAST, 6",
@@ -216,5 +221,74 @@ class ReadingRulesTest extends ReadingFixture {
         .hasSize(40)
         .allMatch(one -> model.step().text(one.end()).equals("2024-03-01"))
         .allMatch(one -> one.known().count() == one.length());
+  }
+
+  @Test
+  void aConstantColumnIsNoSecondSeries() throws IOException {
+    String table =
+        lines(
+            "date,station,passengers",
+            60,
+            i -> MONDAY.plusDays(i) + ",1042," + (300 + i * 37 % 101));
+
+    assertThat(model(table, "horizon=1").source().label()).isEqualTo("passengers");
+  }
+
+  @Test
+  void seasonsAreNoWeeks() throws IOException {
+    String table =
+        lines(
+            "year,season,fans",
+            25,
+            i -> "%d,%d-%02d,%d".formatted(2000 + i, 2000 + i, i + 1, 300 + i * 37 % 101));
+
+    assertThat(model(table, "label=fans", "horizon=1").source().timeColumn()).isEqualTo("year");
+  }
+
+  @Test
+  void aNumberOfVisitorsOfEachStoreIsNoCounter() throws IOException {
+    String table =
+        lines(
+            "date,store,visitor_no",
+            120,
+            i -> MONDAY.plusDays(i / 2) + ",s" + i % 2 + "," + (300 + i * 37 % 101));
+
+    assertThat(model(table, "horizon=1").source().label()).isEqualTo("visitor_no");
+  }
+
+  @Test
+  void theFallOfALevelIsNoUnfinishedMonth() throws IOException {
+    String table =
+        lines(
+            "month,brent",
+            72,
+            i -> MONDAY.withDayOfMonth(1).plusMonths(i) + "," + (i == 71 ? 47 : 65 + i % 3 / 4.0));
+
+    assertThat(first(model(table, "horizon=1")).values()).endsWith(47);
+  }
+
+  @Test
+  void theNumberOfAColumnMeansThatOfTheFile() throws IOException {
+    String table =
+        lines(
+            "date,hour,store,region,sales",
+            480,
+            i -> MONDAY.plusDays(i / 48) + "," + i / 2 % 24 + ",s" + i % 2 + ",x," + i * 37 % 101);
+
+    assertThat(model(table, "label=5", "idColumn=3", "horizon=1").source().idColumns())
+        .containsExactly("store");
+  }
+
+  @Test
+  void sumsOfFourOrFiveWeeksGetAWarning() throws IOException {
+    String weeks = lines("date,sales", 150, i -> MONDAY.plusWeeks(i) + "," + (100 + i % 3));
+    String days = lines("date,sales", 800, i -> MONDAY.plusDays(i) + "," + (100 + i % 3));
+
+    assertThat(read(weeks, "every=month").arrangement().warnings())
+        .extracting(DataWarning::code)
+        .contains("FORECAST_UNEVEN");
+    assertThat(read(days, "every=month").arrangement().warnings())
+        .extracting(DataWarning::code)
+        .doesNotContain("FORECAST_UNEVEN");
   }
 }
