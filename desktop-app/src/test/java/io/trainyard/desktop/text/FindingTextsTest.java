@@ -66,6 +66,7 @@ class FindingTextsTest {
       case FORECAST_SHORT_HISTORY -> of("nur 200 Schritte. Mit 728", 200, 728);
       case FORECAST_MOSTLY_CHANCE -> of("überwiegend Zufall");
       case FORECAST_WITHOUT_PLANS -> of("Preise, Aktionen");
+      case FORECAST_CHRISTMAS_WEEK -> of("über Weihnachten");
       case FORECAST_SHOCK -> of("von 2019-10-01 bis 2021-03-01", "2019-10-01", "2021-03-01");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
     };

@@ -97,7 +97,7 @@ class ForecastIT {
     String last = START.plusDays(DAYS + HORIZON - 1).toString();
     List<String> lines = Files.readAllLines(file);
     assertThat(trained).contains("per day and series", "% of the values", "COMING TOTAL");
-    assertThat(printed).contains("Total of s2 from " + first + " to " + last);
+    assertThat(printed).contains("Total of s2 over the steps from " + first + " to " + last);
     assertThat(lines).hasSize(1 + 3).first().isEqualTo("shop,from,to,prediction,low,high");
     String[] cells = lines.get(1).split(",", -1);
     double truth = IntStream.range(DAYS, DAYS + HORIZON).mapToDouble(day -> sales(day, 0)).sum();

@@ -13,8 +13,10 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -63,12 +65,11 @@ final class VerdictCard extends VBox {
         .forEach(finding -> getChildren().add(line(finding)));
   }
 
-  /** Adds a line to the verdict that is shown, if the model has trees or several series. */
+  /** Adds lines to the verdict that is shown, if the model has several series or members. */
   void showMembers(Assessment assessment) {
-    words
-        .members(assessment)
-        .or(() -> words.series().worst(assessment))
-        .ifPresent(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
+    Stream.of(words.series().worst(assessment), words.members(assessment))
+        .flatMap(Optional::stream)
+        .forEach(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
   private VBox verdict(Estimate estimate) {

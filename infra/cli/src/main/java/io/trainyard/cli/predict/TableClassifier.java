@@ -107,7 +107,7 @@ record TableClassifier(
     for (ForecastTotal total : summary.totals()) {
       lines.add(
           Words.safe(
-              "Total of %s from %s to %s: %s"
+              "Total of %s over the steps from %s to %s: %s"
                   .formatted(
                       total.name(),
                       total.from(),

@@ -181,7 +181,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     String which =
         worst.size() < all.size()
             ? "The %d worst of %d series".formatted(worst.size(), all.size())
-            : "Each series, the worst first";
+            : "Each series, the worst first" + (amounts ? " by its share" : "");
     sentence(which + ", with errors " + words.per(span.unit(), 1, null) + ":");
     table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
   }

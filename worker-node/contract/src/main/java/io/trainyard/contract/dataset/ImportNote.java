@@ -260,6 +260,7 @@ public enum ImportNote {
           SPEAKERS_GROUPED,
           FORECAST_READ,
           FORECAST_SERIES,
+          FORECAST_SUMS,
           FORECAST_SPECIAL_DAYS,
           FORECAST_KNOWN_INPUTS,
           FORECAST_PAST_INPUTS ->

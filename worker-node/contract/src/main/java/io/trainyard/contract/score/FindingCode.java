@@ -57,6 +57,8 @@ public enum FindingCode {
   FORECAST_MOSTLY_CHANCE,
   /** A forecast has no column that is known in advance. */
   FORECAST_WITHOUT_PLANS,
+  /** A forecast of weeks has Christmas, and its history has fewer than three of them. */
+  FORECAST_CHRISTMAS_WEEK,
   /** The ranges leave out the backtests around a shock (first time, last time). */
   FORECAST_SHOCK;
 

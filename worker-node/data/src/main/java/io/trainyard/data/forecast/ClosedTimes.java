@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +23,32 @@ public final class ClosedTimes {
   private static final double CHANCE = 0.001;
 
   private static final int FEWEST_WEEKS = 2;
+  private static final int FEWEST_SHUT = 8;
 
   private ClosedTimes() {}
 
   /** Tells by its index whether a time is closed for this series. */
   public static LongPredicate of(Series series, ForecastPreparation model) {
     SeriesReading reading = model.source().reading();
-    return of(series, model.step(), reading == null ? null : reading.closed());
+    LongPredicate closed = of(series, model.step(), reading == null ? null : reading.closed());
+    for (int input = 0; reading != null && input < series.inputs().size(); input++) {
+      if (model.source().inputs().get(input).known()) {
+        closed = closed.or(shutBy(series, input, 0)).or(shutBy(series, input, 1));
+      }
+    }
+    return closed;
+  }
+
+  /** A known input such as "open" closes its times if they, and hardly any others, were all 0. */
+  private static LongPredicate shutBy(Series series, int input, float flag) {
+    LongPredicate marked = time -> series.inputAt(input, time) == flag;
+    long[] times = LongStream.range(series.first(), series.end()).filter(marked).toArray();
+    long zeros = LongStream.of(times).filter(time -> series.valueAt(time) == 0).count();
+    boolean shut =
+        zeros >= FEWEST_SHUT
+            && LongStream.of(times).noneMatch(time -> Math.abs(series.valueAt(time)) > 0)
+            && 2 * zeros > series.known().filter(value -> value == 0).count();
+    return time -> shut && marked.test(time);
   }
 
   /** One store may close on a day on which the others open. */

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeriesPreviews {
   private static final int SHOWN_SERIES = 3;
   private static final int SHOWN_STEPS = 120;
+  private static final int SEARCHED_SERIES = 100;
 
   private SeriesPreviews() {}
 
@@ -64,6 +65,16 @@ public final class SeriesPreviews {
     all.add(new CodedReason(how, List.of(model.source().label(), model.step().word())));
     if (reading.closed() != null && !reading.closed().isEmpty()) {
       addClosed(all, model.step(), Set.copyOf(reading.closed()));
+    }
+    if (reading.closed() != null
+        && model.history().stream()
+            .limit(SEARCHED_SERIES)
+            .anyMatch(
+                one ->
+                    !reading
+                        .closed()
+                        .containsAll(ClosedTimes.find(List.of(Series.of(one)), model.step())))) {
+      all.add(new CodedReason("SOME_CLOSED", List.of()));
     }
     if (reading.missing() == Missing.ZERO && !reading.gathered()) {
       all.add(new CodedReason("ZEROS", List.of()));

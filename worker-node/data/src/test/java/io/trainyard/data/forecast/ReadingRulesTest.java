@@ -15,6 +15,8 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -290,5 +292,38 @@ class ReadingRulesTest extends ReadingFixture {
     assertThat(read(days, "every=month").arrangement().warnings())
         .extracting(DataWarning::code)
         .doesNotContain("FORECAST_UNEVEN");
+  }
+
+  @Test
+  void aKnownColumnClosesTheTimesAtWhichNothingWasEverSold() throws IOException {
+    IntFunction<Object> row =
+        i ->
+            MONDAY.plusDays(i)
+                + ","
+                + (i % 9 == 0 ? 0 : 1)
+                + ","
+                + i % 2
+                + ","
+                + (i >= 120 ? "" : i % 9 == 0 ? 0 : 100 + i % 5);
+    ForecastPreparation model =
+        model(lines("date,open,promo,sales", 130, row), "label=sales", "horizon=10");
+
+    assertThat(
+            LongStream.range(120, 130)
+                .filter(
+                    day -> ClosedTimes.of(first(model), model).test(first(model).first() + day)))
+        .containsExactly(126L);
+  }
+
+  @Test
+  void theSentenceTellsOfAStoreThatClosesAlone() throws IOException {
+    String table =
+        lines(
+            "date,store,sales",
+            280,
+            i -> i % 14 == 12 ? "" : MONDAY.plusDays(i / 2) + ",s" + i % 2 + "," + (100 + i % 5));
+
+    assertThat(preview(model(table, "horizon=7")).sentence())
+        .endsWith("some series have closed times of their own.");
   }
 }

@@ -7,14 +7,17 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.forecast.Series;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What holds a forecast back. Each cure is another table, so none has a command. */
 record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestVerdict verdict) {
   private static final double MOSTLY_CHANCE = 0.5;
+  private static final int WEEKS_FOR_CHRISTMAS = 3 * 52;
 
   List<Finding> of(@Nullable Shock shock) {
     List<Finding> found = new ArrayList<>();
@@ -27,13 +30,30 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestVer
               .with(Remedy.none()));
       advice().ifPresent(found::add);
     }
+    if (missesChristmas()) {
+      found.add(FindingCode.FORECAST_CHRISTMAS_WEEK.with(Remedy.none()));
+    }
     if (shock != null) {
       TimeStep step = model.step();
       found.add(
           FindingCode.FORECAST_SHOCK.with(
               Remedy.none(), step.text(shock.first()), step.text(shock.last())));
     }
-    return found;
+    return found.stream().limit(Finding.MAX_PER_RUN).toList();
+  }
+
+  /** Only days and hours have special days, and no backtest need have met this week. */
+  private boolean missesChristmas() {
+    long end = all.stream().mapToLong(Series::end).max().orElseThrow();
+    return model.step().word().equals("week")
+        && model.scaling().longest() < WEEKS_FOR_CHRISTMAS
+        && LongStream.range(end, end + model.horizon())
+            .mapToObj(week -> model.step().timeAt(week).orElseThrow())
+            .anyMatch(
+                time ->
+                    time.getMonth() == Month.DECEMBER
+                        && time.getDayOfMonth() >= 19
+                        && time.getDayOfMonth() <= 25);
   }
 
   private Optional<Finding> advice() {

@@ -28,6 +28,8 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Special days, ranges, totals and the verdict, with a member that is simple enough to foresee. */
 class ShopVerdictTest {
@@ -275,5 +277,32 @@ class ShopVerdictTest {
     BacktestVerdict verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
     Margins margins = new Margins(verdict.model());
     return margins.widths(series, margins.measured(shock.removedFrom(verdict.backtests())))[0];
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, true", "112, false", "204, false"})
+  void weeksOfAShortHistoryWarnOfChristmas(int weeks, boolean warned) {
+    Series series = noisy("a", weeks, 100, 5);
+    ForecastPreparation days =
+        model(List.of(noisy("a", weeks + TESTED, 100, 5)), ReadingOptions.Combine.SUM);
+    ForecastPreparation model =
+        new ForecastPreparation(
+            days.source(),
+            new TimeStep(TimeStep.Unit.DAY, 7, 4, 1),
+            HORIZON,
+            weeks,
+            days.scaling(),
+            days.numberLabel(),
+            days.history(),
+            null);
+
+    List<Finding> findings =
+        new ForecastFindings(model, List.of(series), new BacktestVerdict(model, List.of()))
+            .of(null);
+
+    assertThat(findings)
+        .extracting(Finding::code)
+        .hasSize(warned ? 1 : 0)
+        .allMatch("FORECAST_CHRISTMAS_WEEK"::equals);
   }
 }

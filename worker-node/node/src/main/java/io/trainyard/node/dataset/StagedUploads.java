@@ -122,7 +122,7 @@ public final class StagedUploads implements Uploads {
     if (pendingUploads.size() >= MAX_UPLOADS) {
       throw new TrainyardException(
           ErrorCode.BUSY,
-          "%d uploads already wait to be published. Publish or discard some."
+          "%d uploads already wait to be published. Publish or discard some: `trainyard dataset uploads` shows them."
               .formatted(MAX_UPLOADS));
     }
     UploadFiles files = uploadReader.take(upload, hashes);
