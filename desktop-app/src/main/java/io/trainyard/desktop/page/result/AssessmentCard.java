@@ -121,7 +121,7 @@ final class AssessmentCard {
     ThresholdCurve curve = assessment.curve();
     offer(Tab.THRESHOLD, curve != null);
     if (curve != null) {
-      threshold.show(curve);
+      threshold.show(curve, assessment.classes());
     }
     offer(Tab.COLUMNS, !assessment.importance().isEmpty());
     columns.show(assessment.importance(), run.scoreMetric());
@@ -168,11 +168,18 @@ final class AssessmentCard {
         : assessment.classes().stream().mapToLong(one -> one.items() - one.correct()).sum();
   }
 
-  /** Does nothing if the model has no stored mistakes. */
   void openMistakes() {
-    if (button(Tab.MISTAKES).isVisible()) {
-      select(Tab.MISTAKES);
-      button(Tab.MISTAKES).requestFocus();
+    open(Tab.MISTAKES);
+  }
+
+  void openThreshold() {
+    open(Tab.THRESHOLD);
+  }
+
+  private void open(Tab tab) {
+    if (button(tab).isVisible()) {
+      select(tab);
+      button(tab).requestFocus();
     }
   }
 

@@ -49,6 +49,7 @@ public final class ResultView extends VBox {
         .assessment()
         .addListener(
             (o, before, now) -> now.ifPresent(next -> showAssessment(before.isEmpty(), next)));
+    viewModel.threshold().addListener((o, before, now) -> verdict.dropThresholdAdvice());
     viewModel
         .failure()
         .addListener(
@@ -67,8 +68,8 @@ public final class ResultView extends VBox {
   private void showAssessment(boolean first, Assessment assessment) {
     if (first) {
       RunView shown = Objects.requireNonNull(run);
-      // The master adds what it knows about the dataset to the findings of the run.
-      if (!assessment.findings().isEmpty()) {
+      // The master adds what it knows about the dataset, and drops the advice that was taken.
+      if (!assessment.findings().isEmpty() || assessment.curve() != null) {
         verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
       }
       verdict.showMembers(assessment);
@@ -85,6 +86,9 @@ public final class ResultView extends VBox {
       addItems.run();
     } else if (remedy.action().equals(Remedy.LEAVE_OUT)) {
       context.navigation().open(PageName.DATASETS);
+    } else if (remedy.request().get(Remedy.THRESHOLD) instanceof Number proposed) {
+      viewModel.storeThreshold(proposed.doubleValue());
+      evidence.openThreshold();
     } else if (!viewModel.busy().get()) {
       viewModel.train(remedy);
     }

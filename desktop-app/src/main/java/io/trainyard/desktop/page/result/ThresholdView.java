@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.contract.score.ClassFigures;
+import java.math.BigDecimal;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.contract.score.ThresholdCurve.Point;
 import io.trainyard.desktop.chart.ItemAxis;
@@ -29,18 +31,24 @@ import org.jspecify.annotations.Nullable;
 final class ThresholdView extends HBox {
   private static final double CONTROLS_WIDTH = 260;
   private static final double MAX_CHART_HEIGHT = 340;
+  private static final double LEAST = 0.0001;
   private static final List<Double> SHARES = List.of(0.0, 0.5, 1.0);
 
   private final Translations texts;
   private final ResultViewModel viewModel;
   private final PlainChart roc;
   private final PlainChart precision;
-  private final Slider percent = new Slider(1, 99, 50);
+  
+  /** Counts the points of the curve, which are dense where the probabilities are. */
+  private final Slider slider = new Slider();
+
   private final Label rule = LabelFactory.wrapped("", "medium");
   private final Label effect = LabelFactory.wrapped("", "muted");
   private final Label stored = LabelFactory.caption("");
   private final Button store;
   private @Nullable ThresholdCurve curve;
+  private List<ClassFigures> classes = List.of();
+  private List<Point> points = List.of();
 
   ThresholdView(ResultViewModel viewModel, Translations texts, ActiveTheme theme) {
     super(16);
@@ -50,20 +58,20 @@ final class ThresholdView extends HBox {
     this.precision = PlainChart.ofCurve(theme);
     this.store =
         Buttons.of(
-            texts.get("result.threshold.store"), () -> viewModel.storeThreshold(threshold()));
+            texts.get("result.threshold.store"), () -> viewModel.storeThreshold(point().threshold()));
     build();
-    percent.valueProperty().addListener((o, before, now) -> update());
-    viewModel.threshold().addListener((o, before, now) -> update());
+    slider.valueProperty().addListener((o, before, now) -> update());
+    viewModel.threshold().addListener((o, before, now) -> showStored());
     viewModel.busy().addListener((o, before, now) -> update());
   }
 
   private void build() {
-    percent.setId("threshold");
-    percent.setBlockIncrement(1);
-    percent.setAccessibleText(texts.get("result.tab.threshold"));
+    slider.setId("threshold");
+    slider.setBlockIncrement(1);
+    slider.setAccessibleText(texts.get("result.tab.threshold"));
     store.setId("store-threshold");
     store.getStyleClass().add("small");
-    VBox controls = new VBox(8, rule, percent, effect, LabelFactory.line(10, store, stored));
+    VBox controls = new VBox(8, rule, slider, effect, LabelFactory.line(10, store, stored));
     controls.setMinSize(CONTROLS_WIDTH, 0);
     controls.setMaxWidth(CONTROLS_WIDTH);
     for (PlainChart chart : List.of(roc, precision)) {
@@ -74,14 +82,28 @@ final class ThresholdView extends HBox {
     getChildren().addAll(controls, roc, precision);
   }
 
-  void show(ThresholdCurve next) {
-    curve = next;
-    percent.setValue(100 * viewModel.threshold().get());
+  void show(ThresholdCurve next, List<ClassFigures> figures) {
+    curve = null;
+    classes = figures;
+    points = next.points().stream().filter(one -> one.threshold() >= LEAST && one.threshold() <= 1 - LEAST).toList();
+    slider.setMax(points.size() - 1);
+    curve = points.isEmpty() ? null : next;
+    showStored();
+  }
+
+  private void showStored() {
+    slider.setValue((double) points.stream().filter(one -> one.threshold() < viewModel.threshold().get()).count());
     update();
   }
 
-  private double threshold() {
-    return Math.rint(percent.getValue()) / 100;
+  private Point point() {
+    return points.get((int) Math.round(slider.getValue()));
+  }
+
+  /** With the digits that the threshold has, such as 4.5 %. */
+  private String percent(double threshold) {
+    int decimals = BigDecimal.valueOf(threshold).movePointRight(2).stripTrailingZeros().scale();
+    return texts.get("format.percent", texts.formats().fixed(100 * threshold, Math.max(0, decimals)));
   }
 
   private void update() {
@@ -90,19 +112,19 @@ final class ThresholdView extends HBox {
       return;
     }
     LocalFormats formats = texts.formats();
-    Point at = shown.nearest(threshold());
+    Point at = point();
     rule.setText(
-        texts.get("result.threshold.rule", shown.thresholdClass(), formats.percent(threshold())));
+        texts.get("result.threshold.rule", shown.thresholdClass(), percent(at.threshold())));
     effect.setText(
         texts.get(
             "result.threshold.effect",
             shown.positive(),
             formats.percent(at.recall()),
             at.givesPositive() ? formats.percent(at.precision()) : LocalFormats.NONE,
-            ScoreTexts.usual(texts).value(at.accuracy())));
+            ScoreTexts.usual(texts).value(at.accuracy()), at.found(classes), at.falseAlarms(classes)));
     stored.setText(
-        texts.get("result.threshold.stored", formats.percent(viewModel.threshold().get())));
-    store.setDisable(viewModel.busy().get() || threshold() == viewModel.threshold().get());
+        texts.get("result.threshold.stored", percent(viewModel.threshold().get())));
+    store.setDisable(viewModel.busy().get() || at.threshold() == viewModel.threshold().get());
     draw(shown, at);
   }
 

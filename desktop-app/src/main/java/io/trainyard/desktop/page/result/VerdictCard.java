@@ -72,6 +72,10 @@ final class VerdictCard extends VBox {
         .forEach(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
+  void dropThresholdAdvice() {
+    getChildren().removeIf(line -> Remedy.THRESHOLD.equals(line.getUserData()));
+  }
+
   private VBox verdict(Estimate estimate) {
     String expectation = words.expectation(estimate);
     String evidence = words.baseline(estimate) + " " + words.verdict().measured(estimate);
@@ -94,6 +98,7 @@ final class VerdictCard extends VBox {
     HBox line = LabelFactory.line(16, text);
     line.getStyleClass().add(finding.leadsTheVerdict() ? "leading-finding" : "finding");
     Remedy remedy = finding.remedy();
+    line.setUserData(remedy.action());
     texts
         .find("result.remedy." + remedy.action())
         // Older versions proposed this, but the data of a forecast cannot be changed.
@@ -105,7 +110,7 @@ final class VerdictCard extends VBox {
   private Button button(String title, Remedy remedy) {
     Button button = Buttons.of(title, () -> apply.accept(remedy));
     button.getStyleClass().add("small");
-    if (!remedy.request().isEmpty()) {
+    if (!remedy.request().isEmpty() && !remedy.action().equals(Remedy.THRESHOLD)) {
       button.setTooltip(
           new Tooltip(
               remedy.request().entrySet().stream()

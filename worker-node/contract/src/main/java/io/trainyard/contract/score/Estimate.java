@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code accuracy} for released clients; the baseline always gives the most frequent tags
  * @param changed only if the model scores better on its changed dataset than can be promised. The
  *     items, the RMSE and R² are those of this score
+ * @param rare only if one class is rare, and the model clearly tells it from the others
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -40,7 +41,8 @@ public record Estimate(
     @Nullable Double r2,
     @Nullable ForecastSpan span,
     @Nullable TagRates tags,
-    @Nullable ChangedScore changed) {
+    @Nullable ChangedScore changed,
+    @Nullable RareClass rare) {
 
   public Estimate {
     if (metric == null
@@ -49,6 +51,11 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that says nothing about a rare class. */
+  public Estimate(String metric, double value, double low, double high, double baseline, long items, @Nullable Double rmse, @Nullable Double r2, @Nullable ForecastSpan span, @Nullable TagRates tags, @Nullable ChangedScore changed) {
+    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, null);
   }
 
   /** An estimate that no change of the data has flattered. */
@@ -95,6 +102,10 @@ public record Estimate(
 
   public Estimate withTags(@Nullable TagRates rates) {
     return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, rates, changed);
+  }
+
+  public Estimate withRare(@Nullable RareClass found) {
+    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, found);
   }
 
   /** Promises only what the cautious estimate does, and keeps this score as the changed one. */
@@ -212,10 +223,10 @@ public record Estimate(
 
   /**
    * Whether even the bad end of the interval is better than guessing. A forecast may also have
-   * shown it side by side with its baseline.
+   * shown it side by side with its baseline, and a classifier by finding a rare class.
    */
   public boolean beatsBaseline() {
-    if (span != null && span.details() != null && span.details().clearlyBetter()) {
+    if (rare != null || (span != null && span.details() != null && span.details().clearlyBetter())) {
       return true;
     }
     return score().metric().isShare() ? low > baseline : high < baseline;

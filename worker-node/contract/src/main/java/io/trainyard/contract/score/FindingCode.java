@@ -60,7 +60,9 @@ public enum FindingCode {
   /** A forecast of weeks has Christmas, and its history has fewer than three of them. */
   FORECAST_CHRISTMAS_WEEK,
   /** The ranges leave out the backtests around a shock (first time, last time). */
-  FORECAST_SHOCK;
+  FORECAST_SHOCK,
+  /** (the rare one of two classes, its items, of which are found without a threshold). */
+  THRESHOLD_WOULD_HELP;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

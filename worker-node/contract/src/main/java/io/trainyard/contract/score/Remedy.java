@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  * What to do about a finding, as a command or as the request behind a button.
  *
  * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code inspect}
- *     its mistakes, {@code add-data}, {@code leave-out} columns, or {@code none} if the text says
+ *     its mistakes, {@code add-data}, {@code leave-out} columns, store a {@code threshold}, or {@code none} if the text says
  *     all. A newer node may send another one
- * @param request the body for the route that continues, clones or submits a run; else empty
+ * @param request the body for the route that continues, clones or submits a run, or stores a threshold; else empty
  */
 public record Remedy(String action, Map<String, Object> request) {
 
@@ -29,7 +29,7 @@ public record Remedy(String action, Map<String, Object> request) {
   public static final String INSPECT = "inspect";
   public static final String ADD_DATA = "add-data";
   public static final String LEAVE_OUT = "leave-out";
-
+  public static final String THRESHOLD = "threshold";
   public static final String NONE = "none";
 
   private static final int ID_PREFIX = 12;
@@ -63,6 +63,10 @@ public record Remedy(String action, Map<String, Object> request) {
     return new Remedy(INSPECT, Map.of());
   }
 
+  public static Remedy threshold(double value) {
+    return new Remedy(THRESHOLD, Map.of(THRESHOLD, value));
+  }
+
   public static Remedy none() {
     return new Remedy(NONE, Map.of());
   }
@@ -82,6 +86,7 @@ public record Remedy(String action, Map<String, Object> request) {
           case CONTINUE -> "trainyard continue " + run + options(" --%s %s");
           case CLONE -> "trainyard clone " + run + options(" --set %s=%s");
           case TRAIN -> "trainyard train" + options(" --%s %s");
+          case THRESHOLD -> "trainyard model threshold " + run + options(" %2$s");
           case INSPECT -> "trainyard report " + run;
           case ADD_DATA -> "trainyard train LARGER_FILE_OR_FOLDER";
           default -> null;

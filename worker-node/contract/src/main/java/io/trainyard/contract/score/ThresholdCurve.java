@@ -65,5 +65,15 @@ public record ThresholdCurve(
     public boolean givesPositive() {
       return recall > 0 || falsePositiveRate > 0;
     }
+
+    /** How many items of the positive class get it, given the figures of both classes. */
+    public long found(List<ClassFigures> classes) {
+      return Math.round(recall * classes.stream().mapToLong(ClassFigures::items).min().orElse(0));
+    }
+
+    /** How many items of the other class get it. */
+    public long falseAlarms(List<ClassFigures> classes) {
+      return Math.round(falsePositiveRate * classes.stream().mapToLong(ClassFigures::items).max().orElse(0));
+    }
   }
 }

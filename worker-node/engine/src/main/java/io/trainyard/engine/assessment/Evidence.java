@@ -1,5 +1,6 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutAnswer;
@@ -28,6 +29,15 @@ record Evidence(
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
   static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
+    return chosen(training, all, gain).map(found -> found.withRareClass(training));
+  }
+
+  private Evidence withRareClass(FinishedTraining training) {
+    RareClass rare = training.judge().rareClass(answers, training::groupOf);
+    return new Evidence(estimate.withRare(rare), answers, estimator);
+  }
+
+  private static Optional<Evidence> chosen(FinishedTraining training, List<JudgedAnswer> all, double gain) {
     Estimator estimator = new Estimator(training::groupOf, training.judge());
     if (training.job().learnsTest()) {
       return Optional.of(new Evidence(some -> estimator.ofFolds(some, gain), all));
@@ -64,7 +74,7 @@ record Evidence(
       return estimate;
     }
     TrainingJob job = training.job();
-    return new CautiousEstimate(
+    Estimate cautious = new CautiousEstimate(
             training.judge(),
             estimator,
             place -> job.groups().position(place.split(), place.index()),
@@ -72,6 +82,8 @@ record Evidence(
             heldOut(training),
             answers.stream().allMatch(one -> job.isApart(one.position().split())))
         .of(changes);
+    // What flatters the accuracy also flatters the figures of the rare class.
+    return cautious.changed() == null ? cautious.withRare(estimate.rare()) : cautious;
   }
 
   /** The share of wrong answers, or the mean distance, of always guessing. */

@@ -1,5 +1,6 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -66,9 +67,12 @@ final class Findings {
           FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.answers().size()));
     }
     pretrained().ifPresent(found::add);
+    RareClass rare = evidence.estimate().rare();
+    boolean proposes = rare != null && rare.threshold() != null;
     tooFewEpochs().ifPresent(found::add);
-    if (setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
-      judge.rareLabelMissed(evidence.answers(), evidence.estimate()).ifPresent(found::add);
+    if (proposes || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
+      // The verdict rests on a proposed threshold, so that must not be among those that are cut.
+      judge.rareLabelMissed(evidence.answers(), evidence.estimate()).ifPresent(one -> found.add(proposes ? 0 : found.size(), one));
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.targets;
 
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.score.ClassFigures;
@@ -37,32 +38,29 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     return right - byChance > 3 * noise + 1 / items;
   }
 
-  /**
-   * The largest class of those that have at most a third of the usual items and are found less than
-   * half of the time.
-   */
-  Optional<Finding> rareClassMissed(double accuracy) {
-    double usual =
-        classes.stream().mapToDouble(one -> (double) one.items() * one.items()).sum()
-            / answers.size();
+  /** Whether a class has at most a third of the usual items: of two, at most 22 %. */
+  boolean isRare(ClassFigures one) {
+    double squares = classes.stream().mapToDouble(any -> (double) any.items() * any.items()).sum();
+    return one.items() >= FEWEST_RARE_ITEMS && 3.0 * one.items() * answers.size() <= squares;
+  }
+
+  static boolean isMissed(ClassFigures one) {
+    return 2 * one.correct() < one.items();
+  }
+
+  /** The largest rare class that is mostly missed, with the remedy that costs the least. */
+  Optional<Finding> rareClassMissed(Estimate estimate) {
+    Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
-        .filter(
-            one ->
-                one.items() >= FEWEST_RARE_ITEMS
-                    && 3 * one.items() <= usual
-                    && 2 * one.correct() < one.items())
-        .filter(
-            one ->
-                Interval.ofShare((double) one.correct() / one.items(), (double) one.items()).high()
-                    < accuracy)
+        .filter(one -> isRare(one) && isMissed(one))
+        .filter(one -> threshold != null || Interval.ofShare((double) one.correct() / one.items(), (double) one.items()).high() < estimate.value())
         .max(Comparator.comparingLong(one -> one.items() - one.correct()))
+        .map(one -> new Object[] {Words.printable(one.name()), (int) one.items(), (int) one.correct()})
         .map(
-            one ->
-                FindingCode.RARE_CLASS_MISSED.with(
-                    Remedy.cloneWith(Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
-                    Words.printable(one.name()),
-                    (int) one.items(),
-                    (int) one.correct()));
+            values ->
+                threshold == null
+                    ? FindingCode.RARE_CLASS_MISSED.with(Remedy.cloneWith(Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")), values)
+                    : FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(threshold), values));
   }
 
   /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */

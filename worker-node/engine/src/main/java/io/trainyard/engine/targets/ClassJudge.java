@@ -1,5 +1,7 @@
 package io.trainyard.engine.targets;
 
+import java.util.function.ToIntFunction;
+import io.trainyard.contract.score.RareClass;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -131,7 +133,12 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
 
   @Override
   public Optional<Finding> rareLabelMissed(List<JudgedAnswer> answers, Estimate estimate) {
-    return findings(answers).rareClassMissed(estimate.value());
+    return findings(answers).rareClassMissed(estimate);
+  }
+
+  @Override
+  public @Nullable RareClass rareClass(List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
+    return new RareClasses(findings(answers), groupOf).find();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.trainyard.engine.targets;
 
+import java.util.function.ToIntFunction;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
@@ -66,6 +68,11 @@ public interface Judge {
   /** A finding about a label that is too rare to be learned. */
   default Optional<Finding> rareLabelMissed(List<JudgedAnswer> answers, Estimate estimate) {
     return Optional.empty();
+  }
+
+  /** For the verdict; the items of one group are not independent. */
+  default @Nullable RareClass rareClass(List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
+    return null;
   }
 
   /** A finding about labels that the model cannot tell apart. */

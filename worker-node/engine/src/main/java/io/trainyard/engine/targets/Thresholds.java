@@ -1,5 +1,7 @@
 package io.trainyard.engine.targets;
 
+import java.math.MathContext;
+import java.math.BigDecimal;
 import io.trainyard.contract.score.ThresholdCurve;
 import java.util.Arrays;
 import java.util.List;
@@ -13,13 +15,16 @@ final class Thresholds {
 
   private static final int STEPS = 100;
 
+  /** Java would write a smaller one with an exponent. */
+  private static final double LEAST_PROPOSED = 0.001;
+
   /** Ascending, for the items of the first class and for those of the second. */
   private final double[] ofFirst;
 
   private final double[] ofSecond;
   private final boolean secondIsPositive;
 
-  private Thresholds(List<JudgedAnswer.OfClass> answers) {
+  Thresholds(List<JudgedAnswer.OfClass> answers) {
     this.ofFirst =
         answers.stream()
             .filter(one -> one.actual() == 0)
@@ -58,10 +63,28 @@ final class Thresholds {
                 sorted ->
                     IntStream.range(0, STEPS / 2)
                         .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
-    return DoubleStream.concat(even, crowded).sorted().distinct();
+    return Stream.of(even, crowded.map(Thresholds::rounded), DoubleStream.of(proposed()))
+        .flatMapToDouble(some -> some)
+        .sorted()
+        .distinct();
   }
 
-  private ThresholdCurve.Point at(double threshold) {
+  /**
+   * The mean probability. If the answers are calibrated, it is the share of the class, and gives the
+   * best balanced accuracy. No label chooses it, so its figures are not flattered.
+   */
+  double proposed() {
+    double mean = DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond)).average().orElseThrow();
+    return rounded(Math.max(LEAST_PROPOSED, Math.min(1 - LEAST_PROPOSED, mean)));
+  }
+
+  /** Two digits of the distance from 0 or 1, so that a user can type it: 0.045, or 0.955. */
+  private static double rounded(double threshold) {
+    BigDecimal distance = BigDecimal.valueOf(Math.min(threshold, 1 - threshold)).round(new MathContext(2));
+    return (threshold < 0.5 ? distance : BigDecimal.ONE.subtract(distance)).doubleValue();
+  }
+
+  ThresholdCurve.Point at(double threshold) {
     double rightFirst = below(ofFirst, threshold);
     double rightSecond = ofSecond.length - below(ofSecond, threshold);
     double found = secondIsPositive ? rightSecond : rightFirst;
@@ -76,7 +99,7 @@ final class Thresholds {
   }
 
   /** The share of all pairs that are in the right order; a tie counts half. */
-  private double rocArea() {
+  double rocArea() {
     return Arrays.stream(ofSecond)
             .map(one -> (below(ofFirst, one) + below(ofFirst, Math.nextUp(one))) / 2.0)
             .sum()

@@ -1,5 +1,7 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
@@ -16,12 +18,9 @@ final class ClassWeights {
 
   private ClassWeights() {}
 
-  static boolean isBalanced(Network network) {
-    return network.layout().target().classes() > 0
-        && network
-            .hyperparameters()
-            .get(HyperparameterCatalog.CLASS_WEIGHTS, network.layout().model())
-            .equals("balanced");
+  static boolean isBalanced(NetworkLayout layout, Hyperparameters settings) {
+    return layout.target().classes() > 0
+        && settings.get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model()).equals("balanced");
   }
 
   /**

@@ -1,5 +1,9 @@
 package io.trainyard.engine.train;
 
+import java.util.stream.DoubleStream;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.Map;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,18 +23,25 @@ record MemberChoice(int stage, float boosted, float forest) {
    */
   private static final double CAUTION = 40;
 
-  /** Without items, all trees are kept, and the weights are equal. */
-  static MemberChoice of(List<MemberAnswers> items) {
+  /**
+   * Without items, all trees are kept, and the weights are equal.
+   *
+   * @param balanced whether the errors of all classes count the same
+   */
+  static MemberChoice of(List<MemberAnswers> items, boolean balanced) {
+    double[] counts = weightsOf(items, balanced);
     int last = MemberAnswers.STAGES - 1;
     int stage =
         IntStream.rangeClosed(0, last)
             .mapToObj(back -> new MemberChoice(last - back, 1, 0))
-            .min(Comparator.comparingDouble(alone -> alone.error(alone.products(items))))
+            .min(Comparator.comparingDouble(alone -> alone.error(alone.products(items, counts))))
             .orElseThrow()
             .stage;
     MemberChoice equal = new MemberChoice(stage, 1f / 3, 1f / 3);
-    double[][] products = equal.products(items);
-    double price = items.isEmpty() ? 1 : CAUTION * equal.error(products) / items.size();
+    double[][] products = equal.products(items, counts);
+    // Kish's effective number of items, which a rare class keeps small.
+    double effective = Math.pow(DoubleStream.of(counts).sum(), 2) / DoubleStream.of(counts).map(one -> one * one).sum();
+    double price = items.isEmpty() ? 1 : CAUTION * equal.error(products) / effective;
     return IntStream.rangeClosed(0, STEPS)
         .boxed()
         .flatMap(
@@ -44,22 +55,29 @@ record MemberChoice(int stage, float boosted, float forest) {
         .orElseThrow();
   }
 
+  private static double[] weightsOf(List<MemberAnswers> items, boolean balanced) {
+    Function<MemberAnswers, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
+    Map<Double, Long> sizes = items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
+    return items.stream().mapToDouble(item -> (double) items.size() / sizes.getOrDefault(label.apply(item), 1L)).toArray();
+  }
+
   /** In the order of {@link MemberAnswers#at}. */
   float[] weights() {
     return new float[] {Math.max(0, 1 - boosted - forest), boosted, forest};
   }
 
   /** The sums of the products of two members' errors. */
-  private double[][] products(List<MemberAnswers> items) {
+  private double[][] products(List<MemberAnswers> items, double[] counts) {
     double[][] products = new double[3][3];
-    for (MemberAnswers item : items) {
+    for (int at = 0; at < counts.length; at++) {
+      MemberAnswers item = items.get(at);
       List<float[]> members = item.at(stage);
       for (int pair = 0; pair < 9; pair++) {
         float[] one = members.get(pair / 3);
         float[] other = members.get(pair % 3);
         for (int i = 0; i < one.length; i++) {
           products[pair / 3][pair % 3] +=
-              (one[i] - item.wanted()[i]) * (other[i] - item.wanted()[i]);
+              (one[i] - item.wanted()[i]) * (other[i] - item.wanted()[i]) * counts[at];
         }
       }
     }

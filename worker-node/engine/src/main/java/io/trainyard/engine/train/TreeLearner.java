@@ -36,8 +36,6 @@ public final class TreeLearner {
   public TreeLearner(TrainingJob training) {
     NetworkLayout layout = training.layout();
     int folds = training.hyperparameters().folds();
-    String weights =
-        training.hyperparameters().get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model());
     this.training = training;
     this.items =
         folds == 1
@@ -48,7 +46,7 @@ public final class TreeLearner {
             layout.itemShape().size(),
             layout.target(),
             folds,
-            layout.target().classes() > 0 && weights.equals("balanced"));
+            ClassWeights.isBalanced(layout, training.hyperparameters()));
   }
 
   /** The longer ones first. */

@@ -99,7 +99,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
    * @return false if stopped
    */
   private boolean weighClasses(BooleanSupplier stopped) throws IOException {
-    if (!classesWeighed && ClassWeights.isBalanced(network)) {
+    if (!classesWeighed && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
           ClassWeights.balanced(training, network.layout().target().outputs(), stopped);
       weights.ifPresent(network::setClassWeights);

@@ -1,5 +1,6 @@
 package io.trainyard.engine.trees;
 
+import java.util.SplittableRandom;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.targets.Target;
@@ -16,6 +17,9 @@ import java.util.function.BooleanSupplier;
  * @param balanced whether all classes count the same
  */
 public record TreeGrower(int inputs, Target target, int folds, boolean balanced) {
+  /** A tiny class is repeated, or it would leave the trees hardly any rows of the others. */
+  private static final int FEWEST_DRAWN = 30;
+
   /**
    * Returns empty if stopped.
    *
@@ -29,9 +33,6 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     }
     TreeSettings settings = new TreeSettings(rows.rows(), rows.width(), target.outputs(), folds);
     try (XgBoost library = new XgBoost(rows.cells(), rows.rows())) {
-      if (balanced) {
-        library.set("weight", weights(rows));
-      }
       return switch (kind) {
         case BOOSTED -> boost(library, rows, settings, seed, stopped);
         case FOREST -> forest(library, rows, settings, seed, stopped);
@@ -43,10 +44,12 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
       XgBoost library, TreeRows rows, TreeSettings settings, long seed, BooleanSupplier stopped)
       throws IOException {
     boolean classes = target.classes() > 0;
-    float[] start = classes && !balanced ? logShares(rows) : new float[target.outputs()];
+    float[] start = classes ? logShares(rows) : new float[target.outputs()];
     library.set("label", classes ? classesOf(rows) : rows.wanted());
     library.set("base_margin", repeated(start, rows.rows()));
-    TreesBuilder trees = new TreesBuilder(rows, start, classes);
+    // Without their start, the trees answer as if all classes were equally frequent. Weights would
+    // make them memorise the few rare rows.
+    TreesBuilder trees = new TreesBuilder(rows, balanced ? new float[start.length] : start, classes);
     try (XgBoost.Booster booster = library.booster(settings.of(TreeKind.BOOSTED, seed))) {
       for (int round = 0; round < settings.trees(TreeKind.BOOSTED); round++) {
         booster.grow();
@@ -66,6 +69,9 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     library.set("label", rows.wanted());
     TreesBuilder trees = new TreesBuilder(rows, new float[target.outputs()], false);
     for (int tree = 0; tree < settings.trees(TreeKind.FOREST); tree++) {
+      if (balanced) {
+        library.set("weight", balancedSample(rows, SeedMixer.mix(~seed, tree)));
+      }
       try (XgBoost.Booster booster =
           library.booster(settings.of(TreeKind.FOREST, SeedMixer.mix(seed, tree)))) {
         booster.grow();
@@ -103,12 +109,19 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     return logs;
   }
 
-  private float[] weights(TreeRows rows) {
+  /**
+   * A balanced random forest (Chen, Liaw and Breiman, 2004): each tree gets about as many rows of
+   * each class. Weights alone would not act, because deep trees have pure leaves.
+   */
+  private float[] balancedSample(TreeRows rows, long seed) {
     int[] counts = rowsOfClasses(rows);
-    long present = Arrays.stream(counts).filter(count -> count > 0).count();
+    int smallest = Arrays.stream(counts).filter(count -> count > 0).min().orElseThrow();
+    float each = Math.max(FEWEST_DRAWN, smallest);
+    SplittableRandom random = new SplittableRandom(seed);
     float[] weights = classesOf(rows);
     for (int row = 0; row < weights.length; row++) {
-      weights[row] = (float) rows.rows() / (present * counts[(int) weights[row]]);
+      float share = each / counts[(int) weights[row]];
+      weights[row] = random.nextDouble() < share ? Math.max(1, share) : 0;
     }
     return weights;
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
@@ -73,8 +74,13 @@ public final class AssessmentService implements Assessments {
       stored = read(run, result);
       last = new SoftReference<>(stored);
     }
+    boolean decided = run.annotations().threshold() != null;
+    List<Finding> open =
+        stored.assessment().findings().stream()
+            .filter(one -> !(decided && one.remedy().action().equals(Remedy.THRESHOLD)))
+            .toList();
     return new AssessedItemLoader(items, stored.datasetId())
-        .page(stored.assessment(), limit, offset)
+        .page(stored.assessment().withFindings(open), limit, offset)
         .withVerdict();
   }
 

@@ -137,13 +137,11 @@ public final class Exporter {
         .orElseThrow();
   }
 
-  /** Only forecasts that know the reading of their rows have details. */
   private static int formatOf(Run run) {
-    if (Optional.ofNullable(run.result())
-        .map(RunResult::estimate)
-        .map(Estimate::span)
-        .map(ForecastSpan::details)
-        .isPresent()) {
+    Estimate estimate = run.result() == null ? null : run.result().estimate();
+    ForecastSpan span = estimate == null ? null : estimate.span();
+    // Older versions refuse the unknown fields in the model's assessment.
+    if ((estimate != null && estimate.rare() != null) || (span != null && span.details() != null)) {
       return 4;
     }
     return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;

@@ -1,5 +1,7 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.score.Estimate;
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
 public record VerdictSentences(Sentences sentences, Locale locale) {
   public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN, Locale.US);
 
+  /** Below this precision, "1 in 3" is more exact than tenths are. */
+  private static final double MOSTLY_FALSE = 0.35;
+
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
     TagRates tags = estimate.tags();
@@ -21,8 +26,25 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
           + " "
           + withFigures("verdict.expect.", estimate);
     }
+    if (estimate.rare() != null) {
+      return finds(estimate.rare());
+    }
     ForecastSpan span = estimate.span();
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
+  }
+
+  /** "Finds about 7 of 10 cases of “stroke”; 1 in 6 alarms is true." */
+  private String finds(RareClass rare) {
+    String name = Words.printable(rare.name());
+    long found = Math.round(10 * rare.recall());
+    String cases =
+        rare.threshold() == null
+            ? sentences.get("verdict.rare", found, name)
+            : sentences.get("verdict.rare.threshold", found, name, rare.threshold());
+    if (rare.precision() < MOSTLY_FALSE) {
+      return found == 0 ? cases + "." : sentences.get("verdict.rare.oneIn", cases, Math.round(1 / rare.precision()));
+    }
+    return sentences.get("verdict.rare.inTen", cases, Math.round(10 * rare.precision()));
   }
 
   /** A model that 0.3.0 has stored keeps its verdict. */
@@ -44,6 +66,9 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
           + " "
           + sentences.get(
               "verdict.changed", withFigures("verdict.bar.", estimate.byNewestLabels()));
+    }
+    if (estimate.rare() != null) {
+      return fill(estimate.rare().threshold() == null ? "verdict.baseline.rare" : "verdict.baseline.rare.threshold", estimate, "");
     }
     ForecastSpan span = estimate.span();
     return span == null

@@ -1,0 +1,61 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.RareClass;
+import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.engine.targets.JudgedAnswer.OfClass;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says how well a model finds its one rare class.
+ *
+ * @param groupOf the same number for items that are not independent
+ */
+record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
+  /** With fewer items, tenths would be made up. */
+  private static final int FEWEST_ITEMS = 10;
+
+  /** In standard errors of the ROC area of guessing. */
+  private static final double CLEARLY = 3;
+
+  /** Null without such a class, or if the answers do not clearly tell it from the others. */
+  @Nullable RareClass find() {
+    int[] rare = IntStream.range(0, all.classes().size()).filter(i -> all.isRare(all.classes().get(i))).toArray();
+    if (rare.length != 1 || all.classes().get(rare[0]).items() < FEWEST_ITEMS) {
+      return null;
+    }
+    ClassFigures own = all.classes().get(rare[0]);
+    RareClass asItIs =
+        new RareClass(own.name(), (double) own.correct() / own.items(), (double) own.correct() / Math.max(1, own.predicted()), null);
+    if (all.classes().size() > 2) {
+      return all.followsTheLabels() ? asItIs : null;
+    }
+    Thresholds thresholds = new Thresholds(all.answers());
+    if (!ranksWell(thresholds.rocArea())) {
+      return null;
+    }
+    ThresholdCurve.Point proposed = thresholds.at(thresholds.proposed());
+    return ClassFindings.isMissed(own) && proposed.recall() > asItIs.recall()
+        ? new RareClass(own.name(), proposed.recall(), proposed.precision(), proposed.threshold())
+        : asItIs;
+  }
+
+  /** The Mann-Whitney test, in which each group counts once. */
+  private boolean ranksWell(double rocArea) {
+    double first = groups(0);
+    double second = groups(1);
+    return rocArea - 0.5 > CLEARLY * Math.sqrt((first + second + 1) / (12 * first * second));
+  }
+
+  private double groups(int label) {
+    return (double) all.answers().stream()
+        .filter(one -> one.actual() == label)
+        .map(OfClass::position)
+        .mapToInt(groupOf)
+        .distinct()
+        .count();
+  }
+}
