@@ -18,6 +18,7 @@ Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 _ROW = "trainyard-row"
 FILES_IN_A_REQUEST = 100
 _PARQUET = (".parquet", ".parq", ".pq")
+_TABLES = (".csv", ".tsv", ".xlsx", ".jsonl")
 PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
 PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
@@ -47,7 +48,21 @@ def predict(
         return asker.whole(paths[0])
     if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in PICTURES:
         return asker.table(paths[0])
+    if len(paths) == 1 and (listed := _listed(asker, paths[0])) is not None:
+        return listed
     return asker.files([file for path in paths for file in _pictures(path)])
+
+
+def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:
+    """The answers in the order of a table in the folder, if the master finds one that lists them."""
+    if not folder.is_dir() or all(f.suffix.lower() not in _TABLES for f in uploads.files_in(folder)):
+        return None
+    try:
+        return asker.whole(folder)
+    except TrainyardError as refusal:
+        if refusal.code not in ("INVALID_ITEM", "INVALID_DATASET"):
+            raise
+        return None
 
 
 def _forecast(asker: "_Asker", history: Items | None, preparation: Json, totals: bool) -> pd.DataFrame:

@@ -1,5 +1,6 @@
 package io.trainyard.client;
 
+import java.util.Optional;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -44,6 +45,22 @@ public record FileToClassify(Path path, Kind kind) {
       }
     }
     return files;
+  }
+
+  /**
+   * The folder, if it is all that was given and has a table, which may list its files. Only the
+   * master can tell; it refuses the folder if none does. Blocking.
+   */
+  public static Optional<Path> folderWithTable(List<Path> given) {
+    return given.stream()
+        .filter(path -> given.size() == 1 && Files.isDirectory(path))
+        .filter(folder -> filesIn(folder).stream().anyMatch(file -> file.toString().matches("(?i).*\\.(csv|tsv|xlsx|jsonl)")))
+        .findFirst();
+  }
+
+  /** Whether a failure is that refusal, after which the files can be sent one by one. */
+  public static boolean listsNone(Exception failure) {
+    return failure instanceof TrainyardException refusal && (refusal.code() == ErrorCode.INVALID_ITEM || refusal.code() == ErrorCode.INVALID_DATASET);
   }
 
   /** Whether it is a folder of Parquet files, which are one table. Blocking. */

@@ -43,7 +43,7 @@ public final class DataKinds {
           new SoundArchiveReader(DataKinds::readWithoutSounds),
           new RecordingArchiveReader(),
           new TableOrSeriesReader(),
-          new TextArchiveReader(),
+          new TextArchiveReader(false),
           new PictureArchiveReader());
 
   private DataKinds() {}
@@ -54,7 +54,8 @@ public final class DataKinds {
   }
 
   private static ParsedDataset readWithoutSounds(Upload upload) throws IOException {
-    return readerOf(upload, READERS.subList(1, READERS.size())).read(upload);
+    DataReader reader = readerOf(upload, READERS.subList(1, READERS.size()));
+    return (reader instanceof TextArchiveReader ? new TextArchiveReader(true) : reader).read(upload);
   }
 
   static DataReader readerOf(Upload upload) throws IOException {

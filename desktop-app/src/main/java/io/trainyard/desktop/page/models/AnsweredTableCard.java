@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import java.util.function.Consumer;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -99,14 +100,14 @@ final class AnsweredTableCard {
     summary.getStyleClass().add("wrong");
   }
 
-  void start(ModelRow model, ModelDetails details, Path file) {
+  void start(ModelRow model, ModelDetails details, Path file, Consumer<Exception> failed) {
     RunningTask started =
         context.start(
             BackgroundTask.of(
                     texts.get("models.sorting", model.name()),
                     progress -> withDrawing(answer(model, file, progress), details, file))
                 .onSuccess((Answers found) -> show(found, model, details, file))
-                .onFailure(failure -> showProblem(FailureMessage.of(texts, failure).happened())));
+                .onFailure(failed));
     task = started;
     // The status bar can cancel it, too.
     started.onEnd(

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.client.FileToClassify;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -54,16 +55,30 @@ final class FileAnswers {
     node.getChildren().setAll(tableCard.node());
     recognising =
         context.start(
-            BackgroundTask.unlisted(model.name(), progress -> details.items().recognise(given))
-                .onSuccess((GivenFiles files) -> answer(model, details, files))
-                .onFailure(
-                    failure ->
-                        tableCard.showProblem(FailureMessage.of(texts, failure).happened())));
+            BackgroundTask.unlisted(model.name(), progress -> new Given(details.items().recognise(given), FileToClassify.folderWithTable(given)))
+                .onSuccess((Given found) -> answer(model, details, found))
+                .onFailure(this::showFailure));
   }
 
-  private void answer(ModelRow model, ModelDetails details, GivenFiles files) {
+  /** A table in the folder may list the files. */
+  private record Given(GivenFiles files, Optional<Path> folder) {}
+
+  private void answer(ModelRow model, ModelDetails details, Given given) {
+    GivenFiles files = given.files();
     if (files instanceof GivenFiles.Whole whole) {
-      tableCard.start(model, details, whole.path());
+      tableCard.start(model, details, whole.path(), this::showFailure);
+    } else if (files instanceof GivenFiles.Items && given.folder().isPresent()) {
+      tableCard.start(
+          model,
+          details,
+          given.folder().get(),
+          failure -> {
+            if (FileToClassify.listsNone(failure)) {
+              answer(model, details, new Given(files, Optional.empty()));
+            } else {
+              showFailure(failure);
+            }
+          });
     } else if (files instanceof GivenFiles.Items items) {
       pictures.start(model, items.files());
       picturesCard.show(model, items.thumbnails(), !details.tags().isEmpty());
@@ -71,6 +86,10 @@ final class FileAnswers {
     } else {
       tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));
     }
+  }
+
+  private void showFailure(Exception failure) {
+    tableCard.showProblem(FailureMessage.of(texts, failure).happened());
   }
 
   void stop() {

@@ -30,6 +30,9 @@ final class DatasetParsingOptions {
       descriptionKey = "dataset-parsing-options.predict")
   private @Nullable String predict;
 
+  @Option(names = "--tag-separator", paramLabel = "TEXT", descriptionKey = "dataset-parsing-options.tag-separator")
+  private @Nullable String tagSeparator;
+
   @Option(names = "--merge-classes", descriptionKey = "dataset-parsing-options.merge-classes")
   private boolean mergeClasses;
 
@@ -185,6 +188,7 @@ final class DatasetParsingOptions {
     put(fields, "testShare", testShare);
     put(fields, "group", group);
     put(fields, "split", split);
+    put(fields, "tagSeparator", tagSeparator);
     put(fields, "seed", seed);
     put(fields, "as", as);
     put(fields, "horizon", horizon);

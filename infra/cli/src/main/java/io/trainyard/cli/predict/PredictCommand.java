@@ -1,5 +1,6 @@
 package io.trainyard.cli.predict;
 
+import java.util.OptionalInt;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.EnumNames;
 import io.trainyard.cli.JsonLinesCommand;
@@ -98,6 +99,10 @@ public final class PredictCommand extends JsonLinesCommand {
     ModelsClient models = strict ? asked.strict() : asked;
     ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
     TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
+    OptionalInt listed = mayBeListed(given) ? tables.listed(files, top, output) : OptionalInt.empty();
+    if (listed.isPresent()) {
+      return listed.getAsInt() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
     if (!texts.isEmpty()) {
       String column = textColumn(client.models().inputs(run));
       texts.forEach(text -> items.addText(column, text));
@@ -114,6 +119,11 @@ public final class PredictCommand extends JsonLinesCommand {
     items.flush();
     view.close();
     return items.failures() + failedRows == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  /** Only single files have lines of JSON with their paths, and these options. */
+  private boolean mayBeListed(List<FileToClassify> given) {
+    return !json && texts.isEmpty() && invert == Invert.AUTO && fit == Fit.AUTO && given.stream().allMatch(file -> file.kind() == Kind.PICTURE);
   }
 
   private PredictionView view() {

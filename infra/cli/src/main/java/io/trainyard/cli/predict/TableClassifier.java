@@ -1,5 +1,7 @@
 package io.trainyard.cli.predict;
 
+import io.trainyard.client.FileToClassify;
+import java.util.OptionalInt;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.UsageException;
@@ -42,6 +44,18 @@ record TableClassifier(
       return strict && remarks ? read(output).unanswered() : 0;
     }
     return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
+  }
+
+  /** The same for a folder of files with a table that lists them; empty if there is none. */
+  OptionalInt listed(List<Path> given, int top, @Nullable Path output) {
+    try {
+      return FileToClassify.folderWithTable(given).stream().mapToInt(folder -> new TableClassifier(models, run, commandOutput, json, true).classify(folder, top, output)).findFirst();
+    } catch (TrainyardException e) {
+      if (!FileToClassify.listsNone(e)) {
+        throw e;
+      }
+      return OptionalInt.empty();
+    }
   }
 
   /** The same without a table: an empty one stands for the history that the model contains. */

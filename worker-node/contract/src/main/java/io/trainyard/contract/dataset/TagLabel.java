@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * 0. For splits, all items count as class 0.
  *
  * @param column the name of the column that has the tags
- * @param separator what stands between the tags of a cell in the data
+ * @param separator what stands between the tags of a cell in the data; empty if each cell is a list
+ *     with 0 or 1 for each tag
  */
 public record TagLabel(String column, String separator) {
 

@@ -43,10 +43,11 @@ import org.jspecify.annotations.Nullable;
  * @param predict whether the label is classes, a number or tags
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period
- * @param group for a table: the column, by name or by number from 1, whose equal cells keep rows in
+ * @param group of a table, also one beside files: the column, by name or by number from 1, whose equal cells keep rows in
  *     one split; {@value #NO_GROUP} if no column does
  * @param split without it, equal items and groups are drawn at random as a whole
  * @param series for recordings and forecasts
+ * @param tagSeparator what stands between the tags of a cell
  */
 public record UploadOptions(
     @Nullable String label,
@@ -65,7 +66,8 @@ public record UploadOptions(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mergeClasses,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String group,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split,
-    SeriesOptions series) {
+    SeriesOptions series,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tagSeparator) {
   public static final String NO_GROUP = "none";
 
   public static final UploadOptions NONE =
@@ -90,6 +92,7 @@ public record UploadOptions(
           "textColumns",
           "predict",
           "mergeClasses",
+          "tagSeparator",
           "group",
           "split",
           "as",
@@ -117,12 +120,20 @@ public record UploadOptions(
       throw refused(
           "delimiter", delimiter, "a comma, a semicolon, a tab, a vertical bar or a blank");
     }
+    if (tagSeparator != null && tagSeparator.isEmpty()) {
+      throw refused("tagSeparator", tagSeparator, "at least one character");
+    }
     if (testShare != null && !(testShare > 0 && testShare <= MAX_TEST_SHARE)) {
       throw refused("testShare", testShare.toString(), "above 0 and at most " + MAX_TEST_SHARE);
     }
     if (rows != null && columns != null && Math.max(rows, columns) > MAX_SIDE) {
       throw refused("resize", rows + "x" + columns, "at most " + MAX_SIDE + " a side");
     }
+  }
+
+  /** Creates options that leave it to the master what separates tags. */
+  public UploadOptions(@Nullable String label, @Nullable Boolean header, @Nullable String delimiter, @Nullable Integer rows, @Nullable Integer columns, boolean grey, @Nullable Double testShare, long seed, @Nullable Boolean decimalComma, @Nullable Boolean dayFirst, Map<String, ColumnUse> columnUses, List<String> textColumns, @Nullable LabelKind predict, @Nullable Boolean mergeClasses, @Nullable String group, @Nullable SplitKind split, SeriesOptions series) {
+    this(label, header, delimiter, rows, columns, grey, testShare, seed, decimalComma, dayFirst, columnUses, textColumns, predict, mergeClasses, group, split, series, null);
   }
 
   /** Creates options that leave it to the master which columns are texts. */
@@ -191,6 +202,7 @@ public record UploadOptions(
     put(fields, "textColumns", textColumns.isEmpty() ? null : Json.text(textColumns));
     put(fields, "predict", predict == null ? null : predict.word());
     put(fields, "mergeClasses", mergeClasses);
+    put(fields, "tagSeparator", tagSeparator);
     put(fields, "group", group);
     put(fields, "split", split == null ? null : split.word());
     series.addTo(fields);
@@ -217,7 +229,8 @@ public record UploadOptions(
         truth("mergeClasses", fields.get("mergeClasses")),
         fields.get("group"),
         choice("split", fields, SplitKind.values()),
-        SeriesOptions.of(fields));
+        SeriesOptions.of(fields),
+        fields.get("tagSeparator"));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */

@@ -374,6 +374,11 @@ public enum ReasonCode {
   PICTURES_WITHOUT_CLASSES,
   /** The archive or folder has no sound files (file). */
   NO_CLIPS,
+  FILES_NOT_LISTED,
+  GROUP_NEEDS_TABLE,
+  NAMES_UNMATCHED,
+  TEXTS_WITHOUT_CLASSES,
+  NO_TEXTS,
   /** Neither folders nor names nor tables tell the classes of the clips (file). */
   CLIPS_WITHOUT_CLASSES,
   /** Images and labels of an IDX dataset have to be uploaded together. */

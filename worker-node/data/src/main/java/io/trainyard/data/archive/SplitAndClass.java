@@ -4,8 +4,13 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.Optional;
 
 /**
- * Where a picture belongs.
+ * Where a file belongs.
  *
  * @param className empty if nothing tells its class
+ * @param group the same for files that must stay in one split; 0 for one that stands alone
  */
-public record SplitAndClass(DestinationSplit split, Optional<String> className) {}
+public record SplitAndClass(DestinationSplit split, Optional<String> className, long group) {
+  public SplitAndClass(DestinationSplit split, Optional<String> className) {
+    this(split, className, 0);
+  }
+}

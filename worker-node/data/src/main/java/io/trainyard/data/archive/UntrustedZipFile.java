@@ -1,8 +1,8 @@
 package io.trainyard.data.archive;
 
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -36,6 +36,12 @@ public final class UntrustedZipFile implements AutoCloseable {
     this.names = names;
     this.file = file;
     this.zip = zip;
+  }
+
+  public static boolean startsLikeOne(DatasetFile file) throws IOException {
+    try (InputStream in = Files.newInputStream(file.path())) {
+      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4}) && ZipDirectorySize.of(file.path()).isPresent();
+    }
   }
 
   public static UntrustedZipFile open(DatasetFile file) throws IOException {

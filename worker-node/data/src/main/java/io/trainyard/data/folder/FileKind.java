@@ -40,6 +40,14 @@ public record FileKind(
           ReasonCode.PICTURES_WITHOUT_CLASSES,
           false);
 
+  public static final FileKind TEXTS =
+      new FileKind(path -> path.ending().equals("txt"), "text", "texts", ".txt", "txt", ImportNote.CLASSES_FROM_TEXT_NAMES, ReasonCode.NO_TEXTS, ReasonCode.TEXTS_WITHOUT_CLASSES, false);
+
+  /** Whether a file may list the items. */
+  boolean isTable(ArchivePath path) {
+    return (path.isTable() || path.ending().equals("jsonl")) && !counts(path);
+  }
+
   boolean counts(ArchivePath path) {
     return isItem.test(path);
   }

@@ -1,40 +1,172 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.error.ErrorCode;
+import java.io.IOException;
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import java.nio.file.Path;
+import io.trainyard.contract.error.ReasonCode;
+import java.util.stream.Stream;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.TrainyardException;
 
 /**
- * Finds the split and the class of each file: by its folders, or else by a table or its name.
- *
- * @param notes say where the classes come from, if not from the folders
+ * Finds the split, label and group of each file of an archive: by its folders, or else by the tables
+ * beside it, or its name. Not thread-safe.
  */
-record FilePlaces(FolderLayout layout, ClassSource source, List<String> notes, LabelChoice choice) {
+final class FilePlaces {
+  private final UntrustedZipFile zip;
+  private final FileKind kind;
+  private final FolderLayout layout;
+  private final LabelChoice choice;
+  private final List<FileNameClasses> forms;
+  private final @Nullable LabelTable table;
+  private final @Nullable FileNameClasses names;
+  private final ListedGroups groups;
+  private boolean lackClasses;
+
+  /**
+   * Reads the names of all files, and the tables.
+   *
+   * @param folder for tables that are unpacked meanwhile
+   * @param layout still empty
+   * @param test whether the archive has the test files
+   */
+  FilePlaces(UntrustedZipFile zip, Path folder, FileKind kind, FolderLayout layout, LabelChoice choice, boolean test) throws IOException {
+    this.zip = zip;
+    this.kind = kind;
+    this.layout = layout;
+    this.choice = choice;
+    this.forms = Stream.of(FileNameClasses.NUMBERED, FileNameClasses.DOTTED, FileNameClasses.LEADING).map(form -> new FileNameClasses(kind, form)).toList();
+    FileNames files = readNames();
+    try (Listings tables = Listings.open(zip, folder, kind, files, choice)) {
+      boolean needed = choice.asksForTable() || !(layout.hasClasses() || forms.get(0).areClasses());
+      table = lackClasses ? LabelTable.read(tables.ofFiles(), kind, choice, files, needed).orElse(null) : null;
+      names = table == null && !layout.hasClasses() ? forms.stream().filter(FileNameClasses::areClasses).findFirst().orElse(null) : null;
+      if (table == null && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
+        throw withoutLabels(tables.all(), files);
+      }
+      groups = ListedGroups.of(tables.ofFiles(), table, files, choice.group(), test);
+    }
+  }
+
+  private FileNames readNames() throws IOException {
+    FileNames files = new FileNames(readLayout());
+    zip.forEach(
+        (path, entry) -> {
+          SplitAndClass place = layout.find(path);
+          if (kind.counts(path)) {
+            files.add(path, place, kind);
+            boolean open = choice.asksForTable() || place.className().isEmpty();
+            lackClasses |= open;
+            if (open && place.split() == DestinationSplit.TRAINING) {
+              forms.forEach(form -> form.add(path));
+            }
+          }
+        });
+    return files;
+  }
+
+  private long readLayout() throws IOException {
+    long[] items = {0};
+    LeftOutFiles others = new LeftOutFiles("file", "files");
+    LeftOutFiles archives = new LeftOutFiles("archive", "archives");
+    zip.forEach(
+        (path, entry) -> {
+          if (kind.counts(path)) {
+            items[0]++;
+            layout.add(path);
+          } else {
+            others.add(path);
+            if (ArchiveContent.isArchive(path.file())) {
+              archives.add(path);
+            }
+          }
+        });
+    if (items[0] == 0) {
+      throw withoutItems(others, archives);
+    }
+    layout.interpret();
+    return items[0];
+  }
+
+  private TrainyardException withoutItems(LeftOutFiles others, LeftOutFiles archives) {
+    String name = zip.file().name();
+    String none =
+        "%s has no %s. %s Put %s %2$s into one folder for each class; unpack archives first."
+            .formatted(name, kind.several(), others.words().replace(" left out", ""), kind.formats());
+    ReasonCode reason = others.count() == archives.count() ? ReasonCode.FILE_PACKED : kind.none();
+    return DatasetErrors.invalidFile(ArchiveContent.fault(name, others.count(), archives.count(), archives.first()).orElse(none))
+        .withReason(others.count() == 0 ? ReasonCode.FILE_EMPTY : reason, name);
+  }
+
+  private TrainyardException withoutLabels(List<Listing> tables, FileNames files) {
+    String name = zip.file().name();
+    String asked = choice.column();
+    Optional<CodedReason> mismatch =
+        tables.stream().flatMap(one -> one.mismatch(files, asked != null && one.find(asked) >= 0).stream()).findFirst();
+    if (mismatch.isPresent() && tables.stream().noneMatch(Listing::listsFiles)) {
+      return TrainyardException.of(ErrorCode.INVALID_DATASET, mismatch.get());
+    }
+    if (choice.kind() == LabelKind.TAGS) {
+      return DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, name);
+    }
+    String hint = tables.isEmpty() ? "" : " To learn a column of the table beside them, name it with the option label (--label).";
+    return DatasetErrors.invalidFile(CodedReason.of(kind.withoutClasses(), name).sentence() + " At least two classes are needed." + hint)
+        .withReason(kind.withoutClasses(), name);
+  }
+
   SplitAndClass find(ArchivePath file) {
-    SplitAndClass place = layout.find(file);
-    return place.className().isPresent()
-            && !(source instanceof LabelTable table && table.isAboveFolders())
-        ? place
-        : new SplitAndClass(place.split(), source.classOf(file));
+    SplitAndClass byFolder = layout.find(file);
+    SplitAndClass place =
+        table != null ? table.place(file, byFolder) : names != null ? new SplitAndClass(byFolder.split(), names.classOf(file)) : byFolder;
+    return new SplitAndClass(place.split(), place.className(), groups.of(file, byFolder.split()));
+  }
+
+  /** Say where the labels come from, if not from the folders. */
+  List<String> notes() {
+    if (table != null) {
+      return table.notes();
+    }
+    return names != null ? List.of(kind.classesFromNames().sentence()) : layout.note().stream().toList();
+  }
+
+  /** What was guessed, with the options that decide otherwise. */
+  List<DataWarning> guesses() {
+    return Stream.of(table == null ? Optional.<DataWarning>empty() : table.guess(), groups.warning()).flatMap(Optional::stream).toList();
   }
 
   /** What the label is called if it is a number. */
   Optional<String> numberName() {
-    return source instanceof LabelTable table
-        ? table.numberName()
-        : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
-  }
-
-  /** Whether a file is used although it is no item: it may be the table with the classes. */
-  boolean isUsed(ArchivePath file) {
-    return file.isTable() && source instanceof LabelTable;
+    return table != null ? table.numberName() : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
   }
 
   Optional<TagLabel> tagLabel() {
-    return source instanceof LabelTable table ? table.tagLabel() : Optional.empty();
+    return table != null ? table.tagLabel() : Optional.empty();
+  }
+
+  @Nullable String groupColumn() {
+    return groups.column();
+  }
+
+  boolean hasClassFolders() {
+    return layout.hasClasses();
+  }
+
+  /** Whether a file is used although it is no item: it may be a table with labels or groups. */
+  boolean isUsed(ArchivePath file) {
+    return kind.isTable(file) && (table != null || groups.column() != null);
   }
 }

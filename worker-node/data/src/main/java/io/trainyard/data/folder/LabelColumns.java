@@ -1,154 +1,87 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.codec.Words;
 
-/** Finds the columns of a table with the names of files and with their classes. */
-final class LabelColumns {
+/** Finds the column of a table beside files that has their labels, or a column for each label. */
+record LabelColumns(Listing table, LabelChoice choice) {
   /** Names of class columns, the most telling ones first. */
   private static final List<String> CLASS_COLUMNS =
-      List.of(
-          "label",
-          "class",
-          "category",
-          "classname",
-          "labelname",
-          "species",
-          "breed",
-          "target",
-          "diagnosis",
-          "type",
-          "classid",
-          "labelid");
+      List.of("label class category classname labelname species breed target diagnosis type classid labelid choice".split(" "));
 
   private static final int MAX_NAMED = 8;
 
-  private final List<String> columns;
-  private final List<String> numbers;
-  private final Set<String> files;
-  private final FileKind kind;
-  private final Map<String, Integer> matches = new HashMap<>();
-  private final Map<String, Set<String>> values = new HashMap<>();
-
   /**
-   * @param numbers the columns with numbers that are no ids
-   * @param files the names of some files, without folders and endings
-   */
-  LabelColumns(List<String> columns, List<String> numbers, Set<String> files, FileKind kind) {
-    this.kind = kind;
-    this.numbers = numbers;
-    this.columns = columns;
-    this.files = files;
-  }
-
-  void add(Map<String, String> row) {
-    row.forEach(this::add);
-  }
-
-  private void add(String column, String cell) {
-    String path = LabelTable.path(cell, kind);
-    if (files.contains(path.substring(path.lastIndexOf('/') + 1))) {
-      matches.merge(column, 1, Integer::sum);
-    }
-    Set<String> seen = values.computeIfAbsent(column, none -> new LinkedHashSet<>());
-    if (seen.size() <= ClassNumbering.MAX_CLASSES) {
-      seen.add(cell.strip());
-    }
-  }
-
-  /** The column that names the most files. */
-  Optional<String> file() {
-    return matches.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
-  }
-
-  /**
-   * The column with the labels. Throws INVALID_DATASET if the user must name it, or has named an
-   * unknown one.
+   * Empty if the table has no labels, or not those that the user has named. Throws INVALID_DATASET
+   * if the user must name them.
    *
    * @param needed whether nothing else gives the files their labels
    */
-  Optional<String> label(LabelChoice choice, boolean needed) {
-    List<String> possible =
-        columns.stream().filter(column -> !file().equals(Optional.of(column))).toList();
+  List<TagSurvey> find(boolean needed) {
+    List<TagSurvey> possible = table.columns();
     String named = choice.column();
     if (named != null) {
-      return Optional.of(find(named, possible));
+      return first(possible, one -> one.column().equalsIgnoreCase(named.strip())).map(List::of).orElseGet(() -> FlagColumns.named(named, possible));
     }
     if (choice.kind() == LabelKind.TAGS) {
-      return Optional.of(possible)
-          .filter(some -> !some.isEmpty())
-          .map(some -> TagSurvey.choose(some, this::survey).column());
+      return possible.isEmpty() ? List.of() : TagSurvey.choose(possible);
     }
-    List<String> quantities = possible.stream().filter(numbers::contains).toList();
-    return choice.kind() == LabelKind.NUMBER
-        ? number(quantities)
-        : classes(possible)
-            .or(() -> quantities.size() == 1 ? number(quantities) : Optional.empty())
-            .or(
-                () ->
-                    possible.stream()
-                        .map(this::survey)
-                        .filter(survey -> needed && survey.hasUsualName())
-                        .filter(TagSurvey::looksLikeTags)
-                        .map(TagSurvey::column)
-                        .findFirst());
+    List<String> numbers = table.rows().numberColumns();
+    List<TagSurvey> quantities = possible.stream().filter(one -> numbers.contains(one.column())).toList();
+    if (choice.kind() == LabelKind.NUMBER) {
+      return number(quantities);
+    }
+    List<TagSurvey> flags = needed ? FlagColumns.among(possible) : List.of();
+    return classes()
+        .or(() -> first(quantities, only -> quantities.size() == 1))
+        .or(() -> first(possible, one -> needed && one.hasUsualName() && one.looksLikeTags()))
+        .map(List::of)
+        .orElse(flags);
   }
 
-  TagSurvey survey(String column) {
-    return new TagSurvey(column, values.getOrDefault(column, Set.of()));
+  /** For a label that no table has. */
+  TrainyardException unknown(FileKind kind) {
+    String named = Words.printable(String.valueOf(choice.column()));
+    return DatasetErrors.invalidOption(
+            "label",
+            "The table beside the %s has no column \"%s\", but %s.".formatted(kind.several(), named, Words.some(table.rows().columns(), MAX_NAMED)))
+        .withReason(ReasonCode.UNKNOWN_COLUMN, named);
   }
 
-  private String find(String named, List<String> possible) {
-    return possible.stream()
-        .filter(named.strip()::equalsIgnoreCase)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                DatasetErrors.invalidOption(
-                        "label",
-                        "The table beside the %s has no column \"%s\", but %s."
-                            .formatted(
-                                kind.several(),
-                                Words.printable(named),
-                                Words.some(possible, MAX_NAMED)))
-                    .withReason(ReasonCode.UNKNOWN_COLUMN, Words.printable(named)));
-  }
-
-  private static Optional<String> number(List<String> quantities) {
+  private static List<TagSurvey> number(List<TagSurvey> quantities) {
     if (quantities.size() > 1) {
+      List<String> names = quantities.stream().map(TagSurvey::column).toList();
       throw DatasetErrors.missingOption(
               "label",
-              "Which column has the number to predict: %s? Name it with the option label (--label)."
-                  .formatted(Words.some(quantities, MAX_NAMED)),
-              quantities)
+              "Which column has the number to predict: %s? Name it with the option label (--label).".formatted(Words.some(names, MAX_NAMED)),
+              names)
           .withReason(ReasonCode.CLASSES_UNCLEAR);
     }
-    return quantities.stream().findFirst();
+    return quantities;
   }
 
   /** The column with the classes: one of the usual names, or the only one with few values. */
-  private Optional<String> classes(List<String> possible) {
-    List<String> withFewValues = possible.stream().filter(this::hasFewValues).toList();
+  Optional<TagSurvey> classes() {
+    List<TagSurvey> few =
+        table.columns().stream().filter(one -> one.cells().size() > 1 && one.cells().size() <= ClassNumbering.MAX_CLASSES).toList();
     return CLASS_COLUMNS.stream()
-        .flatMap(name -> withFewValues.stream().filter(column -> plain(column).equals(name)))
+        .flatMap(name -> first(few, one -> plain(one.column()).equals(name)).stream())
         .findFirst()
-        .or(() -> withFewValues.size() == 1 ? Optional.of(withFewValues.get(0)) : Optional.empty());
+        .or(() -> first(few, only -> few.size() == 1));
   }
 
-  private boolean hasFewValues(String column) {
-    int count = values.getOrDefault(column, Set.of()).size();
-    return count > 1 && count <= ClassNumbering.MAX_CLASSES;
+  private static Optional<TagSurvey> first(List<TagSurvey> columns, Predicate<TagSurvey> test) {
+    return columns.stream().filter(test).findFirst();
   }
 
   private static String plain(String column) {

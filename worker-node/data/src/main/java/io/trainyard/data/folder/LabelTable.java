@@ -1,191 +1,182 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.table.TableRows;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.tags.FlagColumns;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.tags.StagedTags;
 import io.trainyard.data.tags.TagCells;
 import io.trainyard.data.tags.TagSurvey;
+import java.util.stream.Collectors;
+import io.trainyard.contract.dataset.DataWarning;
+import java.util.function.Function;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.text.Normalizer;
-import java.util.HashMap;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
 import java.util.Map;
+import io.trainyard.contract.dataset.NumberLabel;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.codec.Words;
 
-/**
- * Classes, numbers or tags that a table beside the files lists, with the name of a file in each
- * row.
- */
-final class LabelTable implements ClassSource {
-  private final Map<String, String> labels = new HashMap<>();
-  private final FileKind kind;
+/** The classes, numbers or tags that the tables beside files list. */
+final class LabelTable {
+  /** Flags are classes if at least this share of the files has one, and none has two. */
+  private static final double MOST = 0.9;
+
+  private final ListedValues<String> labels;
+  private final Listing first;
   private final LabelChoice choice;
-  private final TagSurvey column;
-  private final Optional<CellParser> numbers;
-  private final Optional<TagLabel> tags;
+  private final List<TagSurvey> columns;
+  private final boolean flags;
+  private final boolean numbers;
+  private Optional<TagLabel> tags;
   private Optional<String> listedTwice = Optional.empty();
 
-  private LabelTable(FileKind kind, LabelChoice choice, TagSurvey column, TableRows rows) {
-    this.kind = kind;
+  private LabelTable(Listing first, List<TagSurvey> columns, LabelChoice choice, FileNames files) {
+    this.labels = new ListedValues<>(files);
+    this.first = first;
     this.choice = choice;
-    this.column = column;
-    this.numbers = rows.numberLabel(column.column(), choice.kind());
-    this.tags =
-        Optional.of(column).filter(any -> choice.kind() == LabelKind.TAGS).map(TagSurvey::label);
+    this.columns = columns;
+    this.flags = columns.size() > 1;
+    this.numbers = !flags && first.rows().numberLabel(column().column(), choice.kind()).isPresent();
+    this.tags = flags ? Optional.of(new TagLabel("tags", TagLabel.JOINER)) : Optional.of(column()).filter(any -> choice.kind() == LabelKind.TAGS).map(TagSurvey::label);
   }
 
   /**
-   * Reads a table.
+   * Reads the first table that has labels, and all others with the same columns.
    *
-   * @param folder for files that are needed meanwhile
-   * @param files the names of some files, without folders and endings
    * @param needed whether nothing else gives the files their labels
-   * @return empty if it does not list files with their labels
-   * @throws TrainyardException INVALID_DATASET if it lists the files, but the choice does not fit
-   *     it
+   * @throws TrainyardException INVALID_DATASET if tables list the files, but the choice fits none
    */
-  static Optional<LabelTable> read(
-      DatasetFile table,
-      Path folder,
-      Set<String> files,
-      FileKind kind,
-      LabelChoice choice,
-      boolean needed)
-      throws IOException {
-    LabelColumns columns;
-    try {
-      columns = columns(table, folder, files, kind, choice);
-    } catch (TrainyardException e) {
-      return Optional.empty(); // It is no table, but for example a licence.
-    }
-    Optional<String> label = columns.file().flatMap(listed -> columns.label(choice, needed));
-    if (label.isEmpty()) {
-      return Optional.empty();
-    }
-    try (TableRows rows = TableRows.openWith(table, folder, choice.column())) {
-      LabelTable read = new LabelTable(kind, choice, columns.survey(label.get()), rows);
-      read.addAll(rows, columns.file().orElseThrow());
-      // A named column may have few enough classes among the files that are really there.
-      boolean allCount = choice.column() == null || read.labels.size() <= files.size();
-      if (allCount
-          && read.mayHaveTags()
-          && read.column.cells().size() > ClassNumbering.MAX_CLASSES) {
-        throw read.column.refusal();
+  static Optional<LabelTable> read(List<Listing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed) throws IOException {
+    for (Listing table : tables) {
+      List<TagSurvey> columns = new LabelColumns(table, choice).find(needed);
+      LabelTable read = columns.isEmpty() ? null : new LabelTable(table, columns, choice, files);
+      // A table of sizes, dates or keywords may lie beside files that have classes.
+      if (read != null && (needed || !read.numbers)) {
+        read.addAll(tables, files);
+        return Optional.of(read);
       }
-      return Optional.of(read);
+    }
+    if (choice.column() != null && !tables.isEmpty()) {
+      throw new LabelColumns(tables.get(0), choice).unknown(kind);
+    }
+    return Optional.empty();
+  }
+
+  private TagSurvey column() {
+    return columns.get(0);
+  }
+
+  private void addAll(List<Listing> tables, FileNames files) throws IOException {
+    for (Listing table : tables) {
+      if (table.find(column().column()) >= 0) {
+        add(table);
+      }
+    }
+    long all = labels.values().count();
+    boolean oneEach =
+        labels.values().noneMatch(label -> label.contains(TagLabel.JOINER))
+            && labels.values().filter(label -> !label.isEmpty()).count() >= MOST * all;
+    if (flags && (choice.kind() == null ? oneEach : choice.kind() != LabelKind.TAGS)) {
+      tags = Optional.empty();
+    }
+    // A named column may have few enough classes among the files that are really there.
+    if ((choice.column() == null || all <= files.files()) && mayHaveTags() && column().cells().size() > ClassNumbering.MAX_CLASSES) {
+      throw column().refusal();
     }
   }
 
-  private static LabelColumns columns(
-      DatasetFile table, Path folder, Set<String> files, FileKind kind, LabelChoice choice)
-      throws IOException {
-    try (TableRows rows = TableRows.openWith(table, folder, choice.column())) {
-      LabelColumns columns = new LabelColumns(rows.columns(), rows.numberColumns(), files, kind);
-      for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-        columns.add(row.get());
-      }
-      return columns;
-    }
+  private void add(Listing table) throws IOException {
+    Function<List<String>, String> reader = reader(table);
+    Map<String, String> own = labels.of(table);
+    table.rows().forEach(
+        row -> {
+          String earlier = own.getOrDefault(table.nameIn(row), "");
+          // A file may have a row for each of its tags.
+          String label = tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
+          if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
+            own.put(table.nameIn(row), label.intern());
+            if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(label)) {
+              listedTwice = Optional.of(Words.printable(table.written(row)));
+            }
+          }
+        });
   }
 
-  private void addAll(TableRows rows, String fileColumn) throws IOException {
-    // One string for each class, not for each row.
-    Map<String, String> names = new HashMap<>();
-    for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-      String file = path(row.get().getOrDefault(fileColumn, ""), kind);
-      String cell = row.get().getOrDefault(column.column(), "").strip();
-      String earlier = labels.getOrDefault(file, "");
-      String name =
-          tags.map(label -> withTags(earlier, TagCells.parse(cell, label.separator())))
-              .or(() -> numbers.map(parser -> plain(parser.parse(cell))))
-              .orElse(cell);
-      if (tags.isPresent() ? StagedTags.areValid(name) : !name.isEmpty()) {
-        labels.put(file, names.computeIfAbsent(name, same -> same));
-        if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(name)) {
-          listedTwice = Optional.of(Words.printable(row.get().getOrDefault(fileColumn, "")));
-        }
-      }
+  /** Gives joined tags, a class or the text of a number; empty for a gap. */
+  private Function<List<String>, String> reader(Listing table) {
+    if (flags) {
+      return FlagColumns.reader(columns, table.rows().columns());
     }
-  }
-
-  /** A file may have a row for each of its tags. */
-  private static String withTags(String earlier, List<String> more) {
-    return Stream.concat(TagCells.split(earlier).stream(), more.stream())
-        .distinct()
-        .collect(Collectors.joining(TagLabel.JOINER));
+    int at = table.find(column().column());
+    if (!numbers) {
+      return row -> tags.map(label -> String.join(TagLabel.JOINER, TagCells.parse(row.get(at), label.separator()))).orElseGet(row.get(at)::strip);
+    }
+    String name = table.rows().columns().get(at);
+    // A test table may have the column without any number.
+    CellParser parser = table.rows().numberColumns().contains(name) || table == first ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow() : cell -> Double.NaN;
+    return row -> {
+      double number = parser.parse(row.get(at).strip());
+      return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";
+    };
   }
 
   private boolean mayHaveTags() {
-    return choice.kind() == null && numbers.isEmpty() && column.looksLikeTags();
+    return choice.kind() == null && !numbers && !flags && column().looksLikeTags();
   }
 
-  /** Says what the table gives, and offers tags where it seems to have them. */
-  List<String> notes(ArchivePath table) {
-    String name = Words.printable(column.column());
-    if (tags.isPresent() || numbers.isPresent()) {
-      return List.of(
-          (tags.isPresent() ? ImportNote.TAGS_FROM_TABLE : ImportNote.NUMBERS_FROM_TABLE)
-              .sentence(name, table));
+  /** Says what the tables give, and offers tags where they seem to have them. */
+  List<String> notes() {
+    String name = Words.some(columns.stream().map(TagSurvey::column).toList(), 3);
+    String tables = labels.tables().stream().map(one -> one.path().toString()).collect(Collectors.joining(", "));
+    if (tags.isPresent() || numbers) {
+      return List.of((numbers ? ImportNote.NUMBERS_FROM_TABLE : ImportNote.TAGS_FROM_TABLE).sentence(name, tables));
     }
     Optional<String> offer =
-        mayHaveTags()
-            ? Optional.of(column.offer())
-            : listedTwice
-                .filter(file -> choice.kind() == null)
-                .map(ImportNote.FILES_LISTED_TWICE::sentence);
-    return Stream.concat(Stream.of(ImportNote.CLASSES_FROM_TABLE.sentence(table)), offer.stream())
-        .toList();
+        mayHaveTags() ? Optional.of(column().offer()) : listedTwice.filter(file -> choice.kind() == null).map(ImportNote.FILES_LISTED_TWICE::sentence);
+    return Stream.concat(Stream.of(ImportNote.CLASSES_FROM_TABLE.sentence(tables)), offer.stream()).toList();
+  }
+
+  /** What was guessed about the form of the labels. */
+  Optional<DataWarning> guess() {
+    return flags ? Optional.of(FlagColumns.note(columns)) : tags.flatMap(any -> column().note());
+  }
+
+  boolean hasColumn(String name) {
+    return columns.stream().anyMatch(one -> one.column().equals(name));
   }
 
   Optional<TagLabel> tagLabel() {
     return tags;
   }
 
-  /** Empty for a gap. */
-  private static String plain(double number) {
-    return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";
-  }
-
   /** The column, if the labels are numbers. */
   Optional<String> numberName() {
-    return numbers.map(parser -> Words.printable(column.column()));
+    return Optional.of(Words.printable(column().column())).filter(name -> numbers);
   }
 
-  /** Whether it also labels files whose folders would be their classes. */
-  boolean isAboveFolders() {
-    return choice.asksForTable() || numbers.isPresent();
+  /** The label of a row's file; empty if it has none. */
+  Optional<String> of(Listing table, List<String> row) {
+    return labels.tables().contains(table) ? Optional.ofNullable(labels.of(table).get(table.nameIn(row))) : Optional.empty();
   }
 
-  /** The table may name a file with some of its folders, or without any. */
-  @Override
-  public Optional<String> classOf(ArchivePath file) {
-    String stem = kind.stem(file.file());
-    List<String> folders = file.folders();
-    for (int from = 0; from < folders.size(); from++) {
-      String path = String.join("/", folders.subList(from, folders.size())) + "/" + stem;
-      if (labels.containsKey(path)) {
-        return Optional.of(labels.get(path));
-      }
+  /** Beside train.csv, a table such as test.csv gives its files their split, too. */
+  SplitAndClass place(ArchivePath file, SplitAndClass byFolder) {
+    if (byFolder.className().isPresent() && !choice.asksForTable() && !numbers) {
+      return byFolder;
     }
-    return Optional.ofNullable(labels.get(stem));
-  }
-
-  /** The path of a file as a table names it, without the ending. */
-  static String path(String cell, FileKind kind) {
-    String path = Normalizer.normalize(cell.strip().replace('\\', '/'), Normalizer.Form.NFC);
-    return kind.stem(path.startsWith("./") ? path.substring(2) : path);
+    DestinationSplit split = byFolder.split();
+    boolean open = split == DestinationSplit.TRAINING && first.split().equals(Optional.of(split));
+    return labels
+        .find(file, split)
+        .filter(found -> tags.isPresent() || !found.value().isEmpty())
+        .map(found -> new SplitAndClass(open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
+        .orElse(new SplitAndClass(split, Optional.empty()));
   }
 }

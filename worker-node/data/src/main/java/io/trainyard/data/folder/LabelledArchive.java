@@ -1,5 +1,7 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
@@ -24,7 +26,10 @@ public final class LabelledArchive implements AutoCloseable {
   private final FileKind kind;
   private final FilePlaces places;
 
-  private LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces places) {
+  private final boolean test;
+
+  private LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces places, boolean test) {
+    this.test = test;
     this.zip = zip;
     this.kind = kind;
     this.places = places;
@@ -39,7 +44,7 @@ public final class LabelledArchive implements AutoCloseable {
    * Opens an archive and finds out where its files belong.
    *
    * @param folder for tables that are unpacked meanwhile
-   * @param knownClasses the classes of the training files, if these are the test files
+   * @param knownClasses the classes of the training files, if these are the test files; else null
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if it is no zip archive,
    *     or if nothing tells the classes
    */
@@ -47,13 +52,14 @@ public final class LabelledArchive implements AutoCloseable {
       DatasetFile file,
       FileKind kind,
       Path folder,
-      Collection<String> knownClasses,
+      @Nullable Collection<String> knownClasses,
       LabelChoice label)
       throws IOException {
     UntrustedZipFile zip = UntrustedZipFile.open(file);
     try {
-      FolderLayout layout = new FolderLayout(knownClasses, label.classLevel());
-      return new LabelledArchive(zip, kind, PlaceDetection.find(zip, folder, kind, layout, label));
+      FolderLayout layout = new FolderLayout(knownClasses == null ? List.of() : knownClasses, label.classLevel());
+      boolean test = knownClasses != null;
+      return new LabelledArchive(zip, kind, new FilePlaces(zip, folder, kind, layout, label, test), test);
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;
@@ -66,7 +72,7 @@ public final class LabelledArchive implements AutoCloseable {
   }
 
   /**
-   * Visits all files of the kind that have a label.
+   * Visits all files of the kind that have a label. The paths of test files begin with the archive.
    *
    * @return sentences about where the labels come from and what was left out
    */
@@ -80,13 +86,15 @@ public final class LabelledArchive implements AutoCloseable {
             kind.one() + " without a class was", kind.several() + " without a class were");
     zip.forEach(
         (path, entry) -> {
-          SplitAndClass place = places.find(path);
-          if (!kind.counts(path)) {
+          SplitAndClass place = kind.counts(path) ? places.find(path) : null;
+          if (place == null) {
             if (!places.isUsed(path)) {
               others.add(path);
             }
           } else if (place.className().isEmpty()) {
             withoutClass.add(path);
+          } else if (test) {
+            visitor.visit(ArchivePath.parse(zip.file().name() + "/" + path.whole()), new SplitAndClass(DestinationSplit.TEST, place.className(), place.group()), entry);
           } else {
             visitor.visit(path, place, entry);
           }
@@ -101,14 +109,12 @@ public final class LabelledArchive implements AutoCloseable {
     return notes;
   }
 
-  /** What the label is called if it is a number, which then stands in place of each class. */
-  public Optional<String> numberName() {
-    return places.numberName();
+  FilePlaces places() {
+    return places;
   }
 
-  /** Set if the label is tags, which then stand joined in place of each class. */
-  public Optional<TagLabel> tagLabel() {
-    return places.tagLabel();
+  public boolean hasClassFolders() {
+    return places.hasClassFolders();
   }
 
   /** The number of files of the kind, with or without a label. */

@@ -89,13 +89,8 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
     return model != null && TimeCells.isNumber(model.source().timeFormat());
   }
 
-  /** As the file has them: empty for a column without a name. */
   List<String> names() {
-    return head.columns().stream()
-        .map(
-            one ->
-                head.header() && head.table().layout().unnamed().get(one.index()) ? "" : one.name())
-        .collect(Collectors.toCollection(ArrayList::new));
+    return new ArrayList<>(head.table().header());
   }
 
   /** Whether a share of the cells of a column passes the test. */

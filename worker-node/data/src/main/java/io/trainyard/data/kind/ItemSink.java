@@ -34,6 +34,11 @@ public interface ItemSink {
   /** Called once, before the first item. */
   void begin(List<String> columns, @Nullable LabelColumn label) throws IOException;
 
+  /** Whether a table beside files may give their order, and columns in front of their own. */
+  default boolean takesListings() {
+    return false;
+  }
+
   /** Called before the rows of a table that lacks columns which the model has learned from. */
   default void lacks(List<String> columns) {}
 

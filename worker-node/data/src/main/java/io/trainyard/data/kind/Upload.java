@@ -23,9 +23,6 @@ public record Upload(
     UploadOptions options,
     Path folder,
     StagingLimits limits) {
-  private static final String OWN_TEST_SET =
-      "Choose the test items yourself, and add them as the test set.";
-
   /** What the sender took the file for. */
   public enum SentAs {
     TABLE,
@@ -46,15 +43,4 @@ public record Upload(
     return new Upload(sentAs, file, test, other, folder, limits);
   }
 
-  /** Ignoring these options would give a score that the user takes for an honest one. */
-  public static void refuseTableSplits(UploadOptions options) {
-    if (options.group() != null && !options.group().equals(UploadOptions.NO_GROUP)) {
-      throw DatasetErrors.invalidOption(
-          "group", "Only a table can be split by groups. " + OWN_TEST_SET);
-    }
-    if (options.split() == SplitKind.TIME) {
-      throw DatasetErrors.invalidOption(
-          "split", "Only a table can be split by time. " + OWN_TEST_SET);
-    }
-  }
 }

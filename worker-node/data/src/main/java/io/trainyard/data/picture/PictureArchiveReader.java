@@ -14,7 +14,6 @@ public final class PictureArchiveReader implements DataReader {
 
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
-    Upload.refuseTableSplits(upload.options());
     return PictureDatasetReader.read(
         upload.file(),
         upload.test(),

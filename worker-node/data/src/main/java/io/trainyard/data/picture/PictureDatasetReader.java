@@ -1,5 +1,9 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.FileStaging;
+import java.nio.file.Files;
+import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
@@ -34,21 +38,12 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 public final class PictureDatasetReader {
-  private static final int MAX_NAMED = 3;
-
-  private final ItemStaging staging;
+  private final FileStaging files;
   private final PictureStaging pictures;
-  private final Path folder;
-  private LabelChoice label;
-  private final DatasetFaults faults = new DatasetFaults();
-  private final List<String> notes = new ArrayList<>();
 
   private PictureDatasetReader(ItemStaging staging, PictureOptions options, Path folder) {
-    this.staging = staging;
-    this.pictures = new PictureStaging(staging, options);
-    this.folder = folder;
-    this.label = options.label();
-    staging.classes().mergeSimilar(options.mergeClasses());
+    this.files = new FileStaging(staging, folder, options.label(), options.mergeClasses());
+    this.pictures = new PictureStaging(staging, files, options);
   }
 
   /**
@@ -70,35 +65,29 @@ public final class PictureDatasetReader {
     ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     try {
       PictureDatasetReader reader = new PictureDatasetReader(staging, options, folder);
-      reader.read(archive, false);
+      reader.read(archive, null);
       if (test.isPresent()) {
-        reader.read(test.get(), true);
+        reader.read(test.get(), staging.classes().sortedNames());
       }
-      return reader.toDataset();
+      if (staging.items() == 0) {
+        throw reader.files.noneReadable("pictures");
+      }
+      return reader.pictures.toDataset();
     } catch (IOException | RuntimeException e) {
       staging.close();
       throw e;
     }
   }
 
-  private void read(DatasetFile file, boolean allTest) throws IOException {
-    List<String> knownClasses = staging.classes().sortedNames();
-    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label)) {
-      if (!allTest) {
-        pictures.prepareFor(archive).ifPresent(notes::add);
-        archive.numberName().ifPresent(pictures::labelWithNumbers);
-        archive.tagLabel().ifPresent(pictures::labelWithTags);
-        // The few labels of a test archive must not be judged on their own.
-        label = label.with(pictures.labelKind());
+  /** Takes the classes of the training pictures if these are the test pictures. */
+  private void read(DatasetFile file, @Nullable List<String> classes) throws IOException {
+    long bytes = Files.size(file.path());
+    try (PictureArchive archive = new PictureArchive(files.open(file, FileKind.PICTURES, classes), bytes)) {
+      if (classes == null) {
+        pictures.prepareFor(archive).ifPresent(files.notes()::add);
       }
-      String archiveName = allTest ? file.name() + "/" : "";
-      PictureBatches<Optional<Fitted>> batches =
-          new PictureBatches<>(
-              pictures::batchSize,
-              this::fit,
-              (picture, item) -> add(picture, item, allTest, archiveName),
-              this::leaveOut);
-      notes.addAll(archive.forEach(batches));
+      PictureBatches<Optional<Fitted>> batches = new PictureBatches<>(pictures::batchSize, this::fit, this::add, this::leaveOut);
+      files.notes().addAll(archive.forEach(batches));
       batches.finish();
     }
   }
@@ -118,38 +107,14 @@ public final class PictureDatasetReader {
                 : Optional.empty());
   }
 
-  private void add(
-      PictureArchive.Picture picture, Optional<Fitted> item, boolean allTest, String archiveName)
-      throws IOException {
+  private void add(PictureArchive.Picture picture, Optional<Fitted> item) throws IOException {
     if (item.isPresent()) {
-      pictures.add(
-          allTest ? DestinationSplit.TEST : picture.place().split(),
-          picture.place().className().orElseThrow(),
-          item.get(),
-          ItemOrigin.ofFile(archiveName + picture.path().whole()));
+      pictures.add(picture.place(), item.get(), ItemOrigin.ofFile(picture.path().whole()));
     }
   }
 
   private void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
-    faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
+    files.faults().add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
   }
 
-  private ParsedDataset toDataset() throws IOException {
-    if (staging.items() == 0) {
-      TrainyardException refusal =
-          DatasetErrors.invalidFile(
-              "None of the pictures can be read: "
-                  + faults.first().stream()
-                      .limit(MAX_NAMED)
-                      .map(DatasetFault::words)
-                      .collect(Collectors.joining("; "))
-                  + ".");
-      throw DatasetErrors.withFaults(refusal, faults.count(), faults.count(), faults.first());
-    }
-    List<String> warnings =
-        new ArrayList<>(
-            DatasetCheck.check(staging, faults, pictures.labelKind() != LabelKind.CLASSES));
-    warnings.addAll(notes);
-    return pictures.toDataset(faults, warnings);
-  }
 }

@@ -1,5 +1,9 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.NewFiles;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
@@ -49,15 +53,12 @@ final class PictureItemPreparer implements ItemPreparer {
   }
 
   @Override
-  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink) {
-    throw noTable();
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink) throws IOException {
+    return List.of(NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink).orElseThrow(PictureItemPreparer::noTable));
   }
 
   private static TrainyardException noTable() {
-    return new TrainyardException(
-        ErrorCode.INVALID_ITEM,
-        "This model was trained on pictures, not on a table. Send a picture, or its numbers from 0"
-            + " to 255 as \"item\".");
+    return TrainyardException.of(ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.FILES_NOT_LISTED));
   }
 
   @Override

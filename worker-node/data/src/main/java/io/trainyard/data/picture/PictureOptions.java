@@ -27,7 +27,7 @@ public record PictureOptions(
     return new PictureOptions(
         rows == null || columns == null ? null : new Size(rows, columns),
         options.grey(),
-        LabelChoice.of(options.label(), options.predict()),
+        LabelChoice.of(options),
         options.mergesClasses());
   }
 

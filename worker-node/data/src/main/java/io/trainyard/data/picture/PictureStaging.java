@@ -1,5 +1,8 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.archive.SplitAndClass;
+import java.util.function.Function;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
@@ -18,7 +21,6 @@ import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.split.FileArrangement;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetFaults;
@@ -45,19 +47,17 @@ final class PictureStaging {
   private static final long BATCH_BYTES = 16L << 20;
 
   private final ItemStaging staging;
+  private final FileStaging files;
   private final PictureOptions options;
   private @Nullable Size size;
   private @Nullable Integer white;
 
-  /** What the number is called that each picture has instead of a class. */
-  private @Nullable String numberName;
-
-  private @Nullable StagedTags tags;
   private long scaled;
   private boolean coloured;
   private boolean lightOnDark = true;
 
-  PictureStaging(ItemStaging staging, PictureOptions options) {
+  PictureStaging(ItemStaging staging, FileStaging files, PictureOptions options) {
+    this.files = files;
     this.staging = staging;
     this.options = options;
     this.size = options.size();
@@ -78,22 +78,6 @@ final class PictureStaging {
     }
     white = (1 << bits.getAsInt()) - 1;
     return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
-  }
-
-  /** From here on, the names of classes are read as numbers. */
-  void labelWithNumbers(String name) {
-    numberName = name;
-  }
-
-  /** From here on, they are read as joined tags. */
-  void labelWithTags(TagLabel label) {
-    tags = new StagedTags(label, options.mergeClasses());
-  }
-
-  LabelKind labelKind() {
-    return tags != null
-        ? LabelKind.TAGS
-        : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;
   }
 
   PicturePreparation preparation() {
@@ -127,102 +111,33 @@ final class PictureStaging {
         !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item)));
   }
 
-  void add(DestinationSplit split, String className, Fitted item, ItemOrigin origin)
-      throws IOException {
+  void add(SplitAndClass place, Fitted item, ItemOrigin origin) throws IOException {
     size = item.size();
     scaled += item.scaled() ? 1 : 0;
     coloured |= item.coloured();
     lightOnDark &= item.lightOnDark();
-    byte[] pixels = item.pixels();
-    if (numberName == null) {
-      staging.add(split, tags == null ? className : tags.add(split, className), pixels, origin);
-    } else {
-      ByteBuffer numbered = ByteBuffer.allocate(pixels.length + Double.BYTES).put(pixels);
-      staging.add(
-          split,
-          numberName,
-          numbered.putDouble(StagedNumberLabels.ofName(className)).array(),
-          origin);
-    }
+    files.add(place, item.pixels(), origin);
   }
 
-  ParsedDataset toDataset(DatasetFaults faults, List<String> warnings) throws IOException {
+  ParsedDataset toDataset() throws IOException {
     Size used = Objects.requireNonNull(size);
     if (scaled > 0 && options.size() == null) {
-      warnings.add(ImportNote.PICTURES_SCALED.sentence(scaled, staging.items(), used));
+      files.notes().add(ImportNote.PICTURES_SCALED.sentence(scaled, staging.items(), used));
     }
-    ItemShape shape =
-        options.grey()
-            ? ItemShape.of(used.rows(), used.columns())
-            : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
-    boolean numbers = numberName != null;
-    StagedPool pool = staging.pool(shape.size() + (numbers ? Double.BYTES : 0), numbers);
-    SplitChoice choice = new SplitChoice(pool, staging.holdOut());
-    Arrangement arrangement = FileArrangement.of(staging, choice);
-    Splits splits =
-        numberName == null
-            ? withClasses(shape)
-            : withNumbers(numberName, shape, arrangement.splits());
-    if (numberName != null && splits.number() != null) {
-      warnings.addAll(StagedNumberLabels.warnings(numberName, splits.number()));
-    }
-    IndexedItems training = withoutUnusedChannels(splits.training());
-    ParsedDataset dataset =
-        new ParsedDataset(
-            DatasetManifest.IMAGE_CLASSIFICATION,
-            training,
-            splits.validation().map(this::withoutUnusedChannels),
-            splits.test().map(this::withoutUnusedChannels),
-            choice.previewBalance(arrangement.splits()),
-            List.of(),
-            List.of(),
-            List.of(),
-            faults.count(),
-            faults.first(),
-            warnings,
-            preparation(training, splits.number()),
-            List.of(),
-            arrangement,
-            staging::close);
-    return tags == null ? dataset : tags.applyTo(dataset);
-  }
-
-  private record Splits(
-      IndexedItems training,
-      Optional<IndexedItems> validation,
-      Optional<IndexedItems> test,
-      @Nullable NumberLabel number) {}
-
-  private Splits withClasses(ItemShape shape) throws IOException {
-    return new Splits(
-        staging.training(shape, NumberFormat.BYTE),
-        staging.validation(shape, NumberFormat.BYTE),
-        staging.test(shape, NumberFormat.BYTE),
-        null);
-  }
-
-  private Splits withNumbers(String name, ItemShape shape, SplitAssignment splits)
-      throws IOException {
-    int bytes = shape.size() + Double.BYTES;
-    StagedItems training = staging.trainingItems(bytes);
-    Optional<StagedItems> validation = staging.validationItems(bytes);
-    Optional<StagedItems> test = staging.testItems(bytes);
-    NumberLabel number = StagedNumberLabels.fit(name, training, splits, validation, test);
-    return new Splits(
-        new NumberedItems(training, shape, NumberFormat.BYTE),
-        validation.map(items -> new NumberedItems(items, shape, NumberFormat.BYTE)),
-        test.map(items -> new NumberedItems(items, shape, NumberFormat.BYTE)),
-        number);
+    ItemShape shape = options.grey() ? ItemShape.of(used.rows(), used.columns()) : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
+    FileStaging.Staged staged = files.split(shape.size(), List.of());
+    Function<StagedItems, IndexedItems> items = some -> withoutUnusedChannels(files.asNumbers(some, shape, NumberFormat.BYTE));
+    return files.toDataset(staged, DatasetManifest.IMAGE_CLASSIFICATION, items, preparation(items.apply(staged.training()), staged), FileStaging.Columns.NONE);
   }
 
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */
-  private PicturePreparation preparation(IndexedItems items, @Nullable NumberLabel number) {
+  private PicturePreparation preparation(IndexedItems items, FileStaging.Staged staged) {
     PicturePreparation derived =
         PicturePreparationFinder.of(
             null, items.itemShape().dimensions(), staging.classes().sortedNames());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
     return new PicturePreparation(
-        drawings ? Fit.DRAWING : FIT, white, number, tags == null ? null : tags.label());
+        drawings ? Fit.DRAWING : FIT, white, staged.number(), staged.tags());
   }
 
   private IndexedItems withoutUnusedChannels(IndexedItems items) {

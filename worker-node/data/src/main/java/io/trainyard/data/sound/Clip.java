@@ -7,6 +7,7 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
  * A decoded file of a dataset.
  *
  * @param label its class, its joined tags, or the text of its number
+ * @param group from a table beside it; 0 without one
  * @param peak the size of its largest sample
  */
-record Clip(ArchivePath path, DestinationSplit split, String label, int samples, float peak) {}
+record Clip(ArchivePath path, DestinationSplit split, String label, long group, int samples, float peak) {}

@@ -1,5 +1,8 @@
 package io.trainyard.data.sound;
 
+import io.trainyard.data.item.SeedMixer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
@@ -22,90 +25,51 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** Splits so that the pieces of a file, the clips of a speaker, and copies stay together. */
+/** Keeps the pieces of a file, and the clips of a speaker, in one split. */
 final class ClipGroups {
   private final List<Clip> clips;
   private final boolean classes;
   private final List<String> speakers;
-  private final List<DataWarning> warnings = new ArrayList<>();
+  private final Map<String, Integer> trainingFiles = new HashMap<>();
 
   /**
    * @param classes whether each clip has one class
+   * @param detects whether speakers are looked for
    */
-  ClipGroups(List<Clip> clips, boolean classes, UploadOptions options) {
+  ClipGroups(List<Clip> clips, boolean classes, boolean detects) {
     this.clips = clips;
     this.classes = classes;
-    this.speakers =
-        UploadOptions.NO_GROUP.equals(options.group())
-            ? List.of()
-            : Speakers.of(clips, classes).orElse(List.of());
+    this.speakers = detects ? Speakers.of(clips, classes).orElse(List.of()) : List.of();
+    clips.stream().filter(clip -> clip.split() == DestinationSplit.TRAINING).forEach(clip -> trainingFiles.merge(stratum(clip), 1, Integer::sum));
   }
 
   boolean hasSpeakers() {
     return !speakers.isEmpty();
   }
 
-  /**
-   * @param pieces how many items each clip has given
-   * @param columns the names of the cells in the origins
-   */
-  Arrangement arrange(ItemStaging staging, SplitChoice choice, int[] pieces, List<String> columns)
-      throws IOException {
-    if (!speakers.isEmpty()) {
-      warnings.add(speakerWarning());
+  /** The same for all pieces that stay together; 0 if each stands alone. */
+  long of(int index, boolean cut) {
+    Clip clip = clips.get(index);
+    if (clip.group() != 0 || (cut && isApart(clip))) {
+      return clip.group();
     }
-    int[] groups = EqualItems.joinedWith(choice, Groups.byKey(keys(pieces)), warnings);
-    SplitAssignment splits = choice.atRandom(groups);
-    boolean single = Groups.count(groups, groups.length) == groups.length;
-    if (!single && classes) {
-      DatasetCheck.checkSplit(choice.pool().balance(splits)).ifPresent(warnings::add);
-    }
-    return new Arrangement(
-        splits,
-        single ? Optional.empty() : Optional.of(staging.keep(groups, false)),
-        choice.pool().origins(),
-        columns,
-        warnings);
+    String speaker = speakers.isEmpty() ? "" : speakers.get(index);
+    return speaker.isEmpty() ? -1L - index : speaker.chars().asLongStream().reduce(1, SeedMixer::mix);
   }
 
-  /** One for each item, in the order of the splits. */
-  private long[] keys(int[] pieces) {
-    Map<String, Integer> files = new HashMap<>();
-    clips.stream()
-        .filter(clip -> clip.split() == DestinationSplit.TRAINING)
-        .forEach(clip -> files.merge(stratum(clip), 1, Integer::sum));
-    Map<String, Long> ofSpeaker = new HashMap<>();
-    LongStream.Builder keys = LongStream.builder();
-    List<Clip> parted = new ArrayList<>();
-    for (DestinationSplit split : DestinationSplit.values()) {
-      for (int i = 0; i < pieces.length; i++) {
-        Clip clip = clips.get(i);
-        if (clip.split() != split) {
-          continue;
-        }
-        long own = (long) i << Integer.SIZE;
-        String speaker = speakers.isEmpty() ? "" : speakers.get(i);
-        long key = speaker.isEmpty() ? own : ofSpeaker.computeIfAbsent(speaker, unused -> own);
-        // One long recording for each class is a common start, and must be usable.
-        boolean apart =
-            split == DestinationSplit.TRAINING
-                && pieces[i] > 1
-                && files.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
-        LongStream.range(0, pieces[i]).forEach(piece -> keys.add(apart ? own + piece : key));
-        if (apart) {
-          parted.add(clip);
-        }
-      }
-    }
-    if (!parted.isEmpty()) {
-      warnings.add(
-          DataWarning.of(
-              ImportNote.PIECES_APART,
-              Map.of(),
-              Speakers.MIN_GROUPS,
-              parted.get(0).path().toString()));
-    }
-    return keys.build().toArray();
+  /** One long recording for each class is a common start, and must be usable. */
+  private boolean isApart(Clip clip) {
+    return clip.group() == 0 && clip.split() == DestinationSplit.TRAINING && trainingFiles.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
+  }
+
+  /** Takes how many items each clip has given. */
+  List<DataWarning> warnings(int[] pieces) {
+    Stream<DataWarning> apart =
+        IntStream.range(0, pieces.length)
+            .filter(i -> pieces[i] > 1 && isApart(clips.get(i)))
+            .limit(1)
+            .mapToObj(i -> DataWarning.of(ImportNote.PIECES_APART, Map.of(), Speakers.MIN_GROUPS, clips.get(i).path().toString()));
+    return Stream.concat(hasSpeakers() ? Stream.of(speakerWarning()) : Stream.empty(), apart).toList();
   }
 
   private String stratum(Clip clip) {

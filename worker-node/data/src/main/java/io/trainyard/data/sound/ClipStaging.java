@@ -1,5 +1,7 @@
 package io.trainyard.data.sound;
 
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
@@ -34,30 +36,23 @@ final class ClipStaging {
   /** The rest of a clip is an item if it has this length, or half that of an item. */
   private static final int LONG_REST = 2 * SoundPreparation.RATE;
 
-  private final ItemStaging staging;
+  private final FileStaging files;
   private final DecodedClips decoded;
-  private final UploadOptions options;
   private final List<Clip> clips;
-  private final Optional<String> numberName;
-  private final Optional<StagedTags> tags;
+  private final ClipGroups groups;
   private final int length;
-  private final int itemBytes;
   private final long cut;
   private final int[] pieces;
 
-  ClipStaging(ItemStaging staging, DecodedClips decoded, UploadOptions options) {
-    this.staging = staging;
+  ClipStaging(FileStaging files, DecodedClips decoded, UploadOptions options) {
+    this.files = files;
     this.decoded = decoded;
-    this.options = options;
     clips = decoded.clips();
-    numberName = decoded.numberName();
-    tags = decoded.tagLabel().map(label -> new StagedTags(label, options.mergesClasses()));
+    groups = new ClipGroups(clips, files.labelKind() == LabelKind.CLASSES, !files.hasGroups() && options.group() == null);
     int samples = ClipWindows.choose(clips.stream().mapToInt(Clip::samples));
     length = samples;
-    itemBytes = length * Float.BYTES + (numberName.isPresent() ? Double.BYTES : 0);
     cut = clips.stream().filter(clip -> clip.samples() > samples).count();
     pieces = new int[clips.size()];
-    staging.classes().mergeSimilar(options.mergesClasses());
   }
 
   private void stage(int index) throws IOException {
@@ -73,83 +68,36 @@ final class ClipStaging {
                   && piece.length >= Math.min(length / 2, LONG_REST);
           // Each clip gives an item, also one for a class of silence.
           if (useful || (pieces[index] == 0 && peak == clip.peak())) {
-            add(clip, from[0], piece);
+            add(clip, groups.of(index, clip.samples() > length), from[0], piece);
             pieces[index]++;
           }
           from[0] += piece.length;
         });
   }
 
-  private void add(Clip clip, long from, float[] piece) throws IOException {
-    ByteBuffer item = ByteBuffer.allocate(itemBytes);
+  private void add(Clip clip, long group, long from, float[] piece) throws IOException {
+    ByteBuffer item = ByteBuffer.allocate(length * Float.BYTES);
     item.asFloatBuffer().put(piece);
-    if (numberName.isPresent()) {
-      item.putDouble(length * Float.BYTES, StagedNumberLabels.ofName(clip.label()));
-    }
-    List<String> times =
-        List.of(ClipWindows.seconds(from), ClipWindows.seconds(from + piece.length));
+    List<String> times = List.of(ClipWindows.seconds(from), ClipWindows.seconds(from + piece.length));
     ItemOrigin origin = new ItemOrigin(clip.path().whole(), 0, cut > 0 ? times : List.of());
-    String label = tags.map(all -> all.add(clip.split(), clip.label())).orElse(clip.label());
-    staging.add(clip.split(), numberName.orElse(label), item.array(), origin);
+    files.add(new SplitAndClass(clip.split(), Optional.of(clip.label()), group), item.array(), origin);
   }
 
   ParsedDataset toDataset() throws IOException {
     for (int clip = 0; clip < clips.size(); clip++) {
       stage(clip);
     }
-    boolean classes = decoded.labelKind() == LabelKind.CLASSES;
-    List<String> warnings =
-        new ArrayList<>(DatasetCheck.check(staging, decoded.faults(), !classes));
-    ClipGroups groups = new ClipGroups(clips, classes, options);
-    for (String note : decoded.notes()) {
-      Optional<ImportNote.Found> deeper =
-          ImportNote.find(note).filter(found -> found.note() == ImportNote.DEEPER_FOLDERS);
-      if (deeper.isEmpty()) {
-        warnings.add(note);
-      } else if (!groups.hasSpeakers()) {
-        // The folders of speakers are not meant as classes, and other ones hold no pictures.
-        warnings.add(ImportNote.DEEPER_CLIPS.sentence(deeper.get().values().toArray()));
-      }
-    }
-    warnings.addAll(notes());
-    SplitChoice choice =
-        new SplitChoice(staging.pool(itemBytes, numberName.isPresent()), staging.holdOut());
-    Arrangement arrangement =
-        groups.arrange(staging, choice, pieces, cut > 0 ? List.of("from", "to") : List.of());
-    StagedItems training = staging.trainingItems(itemBytes);
-    Optional<StagedItems> validation = staging.validationItems(itemBytes);
-    Optional<StagedItems> test = staging.testItems(itemBytes);
-    NumberLabel number = null;
-    if (numberName.isPresent()) {
-      String name = numberName.get();
-      number = StagedNumberLabels.fit(name, training, arrangement.splits(), validation, test);
-      warnings.addAll(StagedNumberLabels.warnings(name, number));
-    }
-    ParsedDataset dataset =
-        new ParsedDataset(
-            DatasetKind.SOUND.key(),
-            items(training),
-            validation.map(this::items),
-            test.map(this::items),
-            choice.previewBalance(arrangement.splits()),
-            List.of(),
-            List.of(),
-            List.of(),
-            decoded.faults().count(),
-            decoded.faults().first(),
-            warnings,
-            new SoundPreparation(length, number, decoded.tagLabel().orElse(null)),
-            List.of(),
-            arrangement,
-            staging::close);
-    return tags.map(all -> all.applyTo(dataset)).orElse(dataset);
-  }
-
-  private IndexedItems items(StagedItems staged) {
-    ItemShape shape = ItemShape.of(length);
-    return numberName.isPresent()
-        ? new NumberedItems(staged, shape, NumberFormat.FLOAT)
-        : new StagedItemSource(staged, shape, NumberFormat.FLOAT);
+    // The folders of speakers are not meant as classes, and other ones hold no pictures.
+    files.replaceDeeperFolders(groups.hasSpeakers() ? null : ImportNote.DEEPER_CLIPS);
+    files.notes().addAll(notes());
+    files.warnings().addAll(groups.warnings(pieces));
+    FileStaging.Staged staged = files.split(length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of());
+    return files.toDataset(
+        staged,
+        DatasetKind.SOUND.key(),
+        items -> files.asNumbers(items, ItemShape.of(length), NumberFormat.FLOAT),
+        new SoundPreparation(length, staged.number(), staged.tags()),
+        FileStaging.Columns.NONE);
   }
 
   private List<String> notes() {

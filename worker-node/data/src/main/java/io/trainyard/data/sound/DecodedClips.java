@@ -1,5 +1,6 @@
 package io.trainyard.data.sound;
 
+import io.trainyard.data.folder.FileStaging;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
@@ -40,16 +41,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecodedClips implements Closeable {
   private static final int MAX_THREADS = 64;
-  private static final int MAX_NAMED = 3;
 
   private final Upload upload;
   private final List<Decoding> all = new ArrayList<>();
   private final List<Decoding> readable = new ArrayList<>();
   private final AtomicLong bytes = new AtomicLong();
-  private final DatasetFaults faults = new DatasetFaults();
-  private final List<String> notes = new ArrayList<>();
-  private Optional<String> numberName = Optional.empty();
-  private Optional<TagLabel> tagLabel = Optional.empty();
+  private final FileStaging files;
 
   /** One thread fills it. */
   private final class Decoding {
@@ -90,21 +87,21 @@ final class DecodedClips implements Closeable {
     }
   }
 
-  DecodedClips(Upload upload) {
+  DecodedClips(Upload upload, FileStaging files) {
+    this.files = files;
     this.upload = upload;
   }
 
   /** Throws INVALID_DATASET unless some clips have labels and can be read. */
   void read() throws IOException {
-    LabelChoice label = LabelChoice.of(upload.options().label(), upload.options().predict());
-    label = read(upload.file(), label, false);
+    read(upload.file(), null);
     if (upload.test().isPresent()) {
-      read(upload.test().get(), label, true);
+      read(upload.test().get(), all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList());
     }
     LeftOutFiles cutOff = new LeftOutFiles("", "");
     for (Decoding clip : all) {
       if (clip.fault != null) {
-        faults.add(DatasetFault.ofFile(clip.path.toString(), clip.fault));
+        files.faults().add(DatasetFault.ofFile(clip.path.toString(), clip.fault));
       } else {
         readable.add(clip);
         if (!clip.complete) {
@@ -113,39 +110,18 @@ final class DecodedClips implements Closeable {
       }
     }
     if (cutOff.count() > 0) {
-      notes.add(ImportNote.CLIPS_CUT_OFF.sentence(cutOff.count(), readable.size(), cutOff.first()));
+      files.notes().add(ImportNote.CLIPS_CUT_OFF.sentence(cutOff.count(), readable.size(), cutOff.first()));
     }
     if (readable.isEmpty()) {
-      String named =
-          faults.first().stream()
-              .limit(MAX_NAMED)
-              .map(DatasetFault::words)
-              .collect(Collectors.joining("; "));
-      throw DatasetErrors.withFaults(
-          DatasetErrors.invalidFile("None of the clips can be read: " + named + "."),
-          faults.count(),
-          faults.count(),
-          faults.first());
+      throw files.noneReadable("clips");
     }
   }
 
-  /** Returns the choice for a test archive, whose few labels must not be judged on their own. */
-  private LabelChoice read(DatasetFile file, LabelChoice label, boolean test) throws IOException {
-    List<String> known =
-        all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList();
-    try (LabelledArchive archive =
-        LabelledArchive.open(file, ClipFiles.kindIn(file), upload.folder(), known, label)) {
+  /** Takes the classes of the training clips if these are the test clips. */
+  private void read(DatasetFile file, @Nullable List<String> classes) throws IOException {
+    try (LabelledArchive archive = files.open(file, ClipFiles.kindIn(file), classes)) {
       int first = all.size();
-      notes.addAll(
-          archive.forEach(
-              (path, place, entry) ->
-                  all.add(
-                      new Decoding(
-                          test ? ArchivePath.parse(file.name() + "/" + path.whole()) : path,
-                          test
-                              ? new SplitAndClass(DestinationSplit.TEST, place.className())
-                              : place,
-                          () -> archive.zip().open(entry)))));
+      files.notes().addAll(archive.forEach((path, place, entry) -> all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
       List<Decoding> added = all.subList(first, all.size());
       boolean cancelled =
           ComputeThreads.shared()
@@ -161,9 +137,6 @@ final class DecodedClips implements Closeable {
       if (cancelled) {
         throw new InterruptedIOException("the import was cancelled");
       }
-      numberName = test ? numberName : archive.numberName();
-      tagLabel = test ? tagLabel : archive.tagLabel();
-      return label.with(labelKind());
     }
   }
 
@@ -175,6 +148,7 @@ final class DecodedClips implements Closeable {
                     clip.path,
                     clip.place.split(),
                     clip.place.className().orElseThrow(),
+                    clip.place.group(),
                     clip.samples,
                     clip.peak))
         .toList();
@@ -191,29 +165,6 @@ final class DecodedClips implements Closeable {
       }
     }
     PatientFiles.delete(file);
-  }
-
-  /** What the label is called if it is a number. */
-  Optional<String> numberName() {
-    return numberName;
-  }
-
-  Optional<TagLabel> tagLabel() {
-    return tagLabel;
-  }
-
-  LabelKind labelKind() {
-    return tagLabel.isPresent()
-        ? LabelKind.TAGS
-        : numberName.isPresent() ? LabelKind.NUMBER : LabelKind.CLASSES;
-  }
-
-  DatasetFaults faults() {
-    return faults;
-  }
-
-  List<String> notes() {
-    return notes;
   }
 
   @Override

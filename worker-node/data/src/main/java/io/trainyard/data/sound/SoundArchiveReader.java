@@ -1,5 +1,7 @@
 package io.trainyard.data.sound;
 
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.sound.SoundNames;
@@ -77,11 +79,12 @@ public final class SoundArchiveReader implements DataReader {
       }
       LOG.debug("Without its sounds, the archive is no dataset: {}", e.problem().detail());
     }
-    Upload.refuseTableSplits(upload.options());
+    LabelChoice label = LabelChoice.of(upload.options());
     ItemStaging staging = upload.openStaging();
-    try (DecodedClips clips = new DecodedClips(upload)) {
+    FileStaging files = new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
+    try (DecodedClips clips = new DecodedClips(upload, files)) {
       clips.read();
-      return new ClipStaging(staging, clips, upload.options()).toDataset();
+      return new ClipStaging(files, clips, upload.options()).toDataset();
     } catch (IOException | RuntimeException e) {
       staging.close();
       throw e;

@@ -1,7 +1,9 @@
 package io.trainyard.data.sound;
 
+import io.trainyard.data.folder.NewFiles;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import static io.trainyard.data.sound.ClipWindows.seconds;
-
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SoundPreparation;
@@ -46,8 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts sound files, or their samples, for one request. */
 final class SoundItemPreparer implements ItemPreparer {
-  private static final List<String> COLUMNS = List.of("file", "from", "to", "label");
-  private static final int LABEL = 3;
+  private static final List<String> COLUMNS = List.of("file", "from", "to");
   private static final int MAX_NOTES = 5;
 
   /** An archive may hold this much sound at any size, because silence packs to nearly nothing. */
@@ -180,53 +181,30 @@ final class SoundItemPreparer implements ItemPreparer {
       long seconds = freeSound.toSeconds() + Files.size(file.path()) / BYTES_PER_SECOND;
       samplesLeft = seconds * SoundPreparation.RATE;
       try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
-        readArchive(zip, classes, sink);
+        readArchive(zip, scratch, classes, sink);
       }
     } else if (SoundNames.matches(file.name())
         || SoundFile.isSound(() -> Files.newInputStream(file.path()))) {
-      sink.begin(COLUMNS.subList(0, LABEL), null);
-      answer(file.name(), List.of(), () -> Files.newInputStream(file.path()), sink);
+      sink.begin(COLUMNS, null);
+      answer(file.name(), UnaryOperator.identity(), () -> Files.newInputStream(file.path()), sink);
     } else {
       throw noSound();
     }
     return notes();
   }
 
-  private void readArchive(UntrustedZipFile zip, List<String> classes, ItemSink sink)
-      throws IOException {
-    Predicate<ArchivePath> isClip = ClipFiles.in(zip);
-    List<ArchivePath> clips = new ArrayList<>();
-    zip.forEach(
-        (path, entry) -> {
-          if (isClip.test(path)) {
-            clips.add(path);
-          }
-        });
-    if (clips.isEmpty()) {
-      throw DatasetErrors.invalidFile(ReasonCode.NO_CLIPS, zip.file().name());
+  private void readArchive(UntrustedZipFile zip, Path scratch, List<String> classes, ItemSink sink) throws IOException {
+    NewFiles clips = new NewFiles(zip, ClipFiles.kindIn(zip.file()), classes, sink);
+    NewFiles.Answerer windows = (file, entry, row) -> answer(file, row, () -> zip.open(entry), sink);
+    Optional<String> listed = clips.byTable(scratch, COLUMNS, windows);
+    listed.ifPresent(notes::add);
+    if (listed.isEmpty()) {
+      clips.byFolders(COLUMNS, windows);
     }
-    FolderLayout layout = new FolderLayout(classes);
-    clips.forEach(layout::add);
-    layout.interpret();
-    boolean labelled =
-        clips.stream()
-            .flatMap(path -> layout.find(path).className().stream())
-            .anyMatch(classes::contains);
-    sink.begin(
-        labelled ? COLUMNS : COLUMNS.subList(0, LABEL),
-        labelled ? new ItemSink.LabelColumn(COLUMNS.get(LABEL), LABEL) : null);
-    zip.forEach(
-        (path, entry) -> {
-          if (isClip.test(path)) {
-            String label = layout.find(path).className().orElse("");
-            answer(
-                path.whole(), labelled ? List.of(label) : List.of(), () -> zip.open(entry), sink);
-          }
-        });
   }
 
   /** Adds an item for each window of a file, and one without an answer if it cannot be read. */
-  private void answer(String file, List<String> label, SoundFile.Source source, ItemSink sink)
+  private void answer(String file, UnaryOperator<List<String>> row, SoundFile.Source source, ItemSink sink)
       throws IOException {
     WindowStream windows =
         new WindowStream(
@@ -235,7 +213,7 @@ final class SoundItemPreparer implements ItemPreparer {
               String from = seconds(window.from());
               String to = seconds(window.to());
               String name = window.whole() ? file : file + ", " + from + " to " + to + " s";
-              sink.add(name, cells(file, from, to, label), () -> item(window, List.of()));
+              sink.add(name, row.apply(List.of(file, from, to)), () -> item(window, List.of()));
             });
     try {
       if (!SoundFile.read(source, sound.samples(), windows) && notes.size() < MAX_NOTES) {
@@ -245,7 +223,7 @@ final class SoundItemPreparer implements ItemPreparer {
     } catch (UnreadableSoundException e) {
       sink.add(
           file,
-          cells(file, "", "", label),
+          row.apply(List.of(file, "", "")),
           () -> {
             throw refused(e);
           });
@@ -262,10 +240,6 @@ final class SoundItemPreparer implements ItemPreparer {
       throw DatasetErrors.invalidFile(
           "The archive unpacks to far more sound than recordings of its size do. Send its files in several parts.");
     }
-  }
-
-  private static List<String> cells(String file, String from, String to, List<String> label) {
-    return Stream.concat(Stream.of(file, from, to), label.stream()).toList();
   }
 
   @Override

@@ -23,6 +23,9 @@ final class Speakers {
   private static final String NO_HASH = "_nohash_";
   private static final Pattern WORDS = Pattern.compile("[\\s._-]+");
 
+  /** Edge Impulse numbers the segments of one recording. */
+  private static final Pattern SEGMENT = Pattern.compile("\\.s\\d+\\.\\w+$");
+
   /** Such as take2, v3 or B. */
   private static final Pattern COUNTER =
       Pattern.compile(
@@ -50,6 +53,7 @@ final class Speakers {
             clip ->
                 clip.path().file().substring(0, Math.max(0, clip.path().file().indexOf(NO_HASH))),
             false)
+        .or(() -> paths.named(clip -> SEGMENT.matcher(clip.path().file()).replaceFirst(""), false).filter(any -> clips.stream().anyMatch(clip -> SEGMENT.matcher(clip.path().file()).find())))
         .or(() -> paths.named(Speakers::folder, false))
         .or(paths::inNames);
   }

@@ -1,5 +1,13 @@
 package io.trainyard.data.split;
 
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.staging.StagedPool;
+import io.trainyard.contract.dataset.DataWarning;
+import java.io.IOException;
+import io.trainyard.contract.dataset.ImportNote;
+import java.util.Map;
+import java.util.Optional;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.data.item.SeedMixer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -45,6 +53,17 @@ public final class Groups {
   /** The number of groups among the first items. */
   public static int count(int[] groups, int items) {
     return (int) IntStream.range(0, items).filter(item -> groups[item] == item).count();
+  }
+
+  /** Warns of the items of a given test set whose ids in a column other items have, too. */
+  public static Optional<DataWarning> tested(StagedPool pool, int[] ids, String column) throws IOException {
+    int[] known = IntStream.range(pool.firstTest(), pool.size()).filter(item -> ids[item] < pool.firstTest()).toArray();
+    if (known.length == 0) {
+      return Optional.empty();
+    }
+    ItemOrigin example = pool.origin(known[0]);
+    String place = Words.printable(example.file()) + (example.line() == 0 ? "" : ":" + example.line());
+    return Optional.of(DataWarning.of(ImportNote.IDS_TESTED, Map.of(), known.length, pool.size() - pool.firstTest(), Words.printable(column), place));
   }
 
   /** The number of items of each group, at its first item; 0 at the others. */

@@ -80,13 +80,18 @@ public final class ItemStaging implements AutoCloseable {
 
   /** Returns the items of all splits with their origins. No items can be added afterwards. */
   public StagedPool pool(int itemBytes, boolean numberLabel) throws IOException {
+    return pool(itemBytes, numberLabel, null);
+  }
+
+  /** The same for items that may have tags. */
+  public StagedPool pool(int itemBytes, boolean numberLabel, StagedPool.@Nullable Tags tags) throws IOException {
     List<StagedItems> items = new ArrayList<>();
     List<OriginFile> origins = new ArrayList<>();
     for (DestinationSplit split : DestinationSplit.values()) {
       items.add(file(split).items(itemBytes, classes.sortedPositions()));
       origins.add(file(split).origins());
     }
-    return new StagedPool(items, origins, classes.sortedNames(), numberLabel);
+    return new StagedPool(items, origins, classes.sortedNames(), numberLabel, tags);
   }
 
   /** Puts the groups of the pool's items on the disk, where they wait for the packing. */

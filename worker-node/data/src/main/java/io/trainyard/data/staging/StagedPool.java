@@ -1,5 +1,7 @@
 package io.trainyard.data.staging;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.origin.ItemOrigin;
@@ -15,9 +17,20 @@ import java.util.List;
  * @param parts the items of these three
  * @param origins for each part
  * @param numberLabel whether each item ends with its label, and all are of one class
+ * @param tags those of each item, if they are the label; all items are then of one class
  */
 public record StagedPool(
-    List<StagedItems> parts, List<OriginFile> origins, List<String> classes, boolean numberLabel) {
+    List<StagedItems> parts, List<OriginFile> origins, List<String> classes, boolean numberLabel, @Nullable Tags tags) {
+  /** Gives the tags of the items of each split. */
+  @FunctionalInterface
+  public interface Tags {
+    Set<String> of(ItemStaging.DestinationSplit split, int item);
+  }
+
+  /** Empty for other labels. */
+  public Set<String> tagsOf(int item) {
+    return tags == null ? Set.of() : tags.of(ItemStaging.DestinationSplit.values()[partOf(item)], indexOf(item));
+  }
   public int size() {
     return Math.addExact(firstTest(), items(2));
   }

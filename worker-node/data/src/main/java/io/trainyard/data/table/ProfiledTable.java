@@ -203,11 +203,22 @@ public record ProfiledTable(
     }
   }
 
+  /** The names as the file has them: empty for a column without one. */
+  public List<String> header() {
+    return IntStream.range(0, layout.width()).mapToObj(at -> layout.header() && layout.unnamed().get(at) ? "" : layout.names().get(at)).toList();
+  }
+
   /** Another table that stands for the same file. Its first row has the names of its columns. */
   public ProfiledTable rewritten(Path folder, TableText.RowSource rows) throws IOException {
     // Semicolons tell that commas separate decimals.
     String delimiter = layout.hasSemicolons() ? ";" : ",";
-    TableText other = text.rewritten(folder, delimiter, rows);
+    int[] lost = {skippedBelowHeader()};
+    try (DataRows all = rows((line, cells) -> lost[0]++)) {
+      for (Row row = new Row(); all.read(row); ) {
+        // Only the rows of another width matter: the other table will not know of them.
+      }
+    }
+    TableText other = text.rewritten(folder, delimiter, rows, TableWarnings.skippedLines(lost[0]));
     try {
       return of(other, delimiter, true, List.of());
     } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
@@ -55,11 +56,13 @@ public final class TableDatasetReader {
   private final Path folder;
   private final ItemStaging staging;
   private final DatasetFaults faults = new DatasetFaults();
+  private final @Nullable TagTable form;
   private final @Nullable StagedTags tags;
 
   private TableDatasetReader(
-      UploadOptions options, Path folder, ItemStaging staging, @Nullable StagedTags tags) {
-    this.tags = tags;
+      UploadOptions options, Path folder, ItemStaging staging, @Nullable TagTable form) {
+    this.form = form;
+    this.tags = form == null ? null : new StagedTags(form.label(), options.mergesClasses());
     this.options = options;
     this.folder = folder;
     this.staging = staging;
@@ -89,12 +92,14 @@ public final class TableDatasetReader {
       if (options.predict() != LabelKind.TAGS) {
         return new TableDatasetReader(options, folder, staging, null).read(table, test);
       }
-      StagedTags tags =
-          new StagedTags(TagColumn.find(table, options).label(), options.mergesClasses());
-      UploadOptions named = TagColumn.asLabel(tags.label(), options);
-      return tags.applyTo(
-          new TableDatasetReader(named, folder, staging, tags)
-              .read(table.withUnlabelledRows(), test));
+      try (TagTable form = new TagTable(table, options, folder)) {
+        ParsedDataset read =
+            new TableDatasetReader(form.applyTo(options), folder, staging, form).read(form.plain(table), test);
+        for (DataWarning note : form.notes()) {
+          read = read.with(note);
+        }
+        return read;
+      }
     } catch (TrainyardException e) {
       staging.close();
       throw TagColumn.offeredIn(e, table, options);
@@ -129,13 +134,14 @@ public final class TableDatasetReader {
         DestinationSplit.TRAINING,
         arranging.recorder(table.layout(), test.isPresent() ? file : ""));
     if (test.isPresent()) {
-      try (ProfiledTable other =
+      try (ProfiledTable given =
           ProfiledTable.open(
               test.get().withLabelLists(TagSurvey.possibleColumns(options)),
               folder,
               null,
               options.header(),
               table.layout().names())) {
+        ProfiledTable other = form == null ? given : form.plain(given);
         List<TableColumn> needed = new ArrayList<>(inputs);
         needed.addAll(textColumns);
         needed.add(classes);
@@ -145,7 +151,7 @@ public final class TableDatasetReader {
         int last = found.length - 1;
         NumericColumnFormat syntax = classes.syntax();
         rows.addAll(
-            tags == null ? other : other.withUnlabelledRows(),
+            other,
             cells,
             Arrays.copyOfRange(found, inputs.size(), last),
             found[last],
@@ -161,7 +167,8 @@ public final class TableDatasetReader {
     }
     List<String> warnings =
         TableWarnings.of(table, columns, withLabelOf(table), rows.withoutClass());
-    return toDataset(table, arranging, texts, rows.samples(), warnings);
+    ParsedDataset dataset = toDataset(table, arranging, texts, rows.samples(), warnings);
+    return tags == null ? dataset : tags.applyTo(dataset);
   }
 
   private TableScan scan(ProfiledTable table) throws IOException {
@@ -246,7 +253,7 @@ public final class TableDatasetReader {
     StagedItems training = staging.trainingItems(rowBytes);
     Optional<StagedItems> test = staging.testItems(rowBytes);
     SplitChoice choice =
-        new SplitChoice(staging.pool(rowBytes, label.isNumberLabel()), staging.holdOut());
+        new SplitChoice(staging.pool(rowBytes, label.isNumberLabel(), tags == null ? null : tags.ofItems()), staging.holdOut());
     Arrangement arrangement = arranging.arrange(staging, choice, inputs);
     NumberLabel number =
         label.isNumberLabel()

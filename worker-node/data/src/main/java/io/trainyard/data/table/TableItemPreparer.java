@@ -1,5 +1,9 @@
 package io.trainyard.data.table;
 
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.NewFiles;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.CodedReason;
@@ -75,6 +79,11 @@ final class TableItemPreparer implements ItemPreparer {
   @Override
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
+    Optional<String> listed =
+        preparation.hasOnlyOneText() ? NewFiles.readListed(file, FileKind.TEXTS, scratch, classes, this, sink) : Optional.empty();
+    if (listed.isPresent()) {
+      return Stream.concat(listed.stream(), notes().stream()).toList();
+    }
     try (TableRows table = TableRows.open(file, scratch, preparation)) {
       PredictionRowPreparer ofFile = table.preparer(preparation);
       sink.begin(table.columns(), labelColumn(table));

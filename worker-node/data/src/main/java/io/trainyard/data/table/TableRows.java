@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.data.table.file.TableText;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.LabelKind;
@@ -169,6 +170,11 @@ public final class TableRows implements Closeable {
       cells.put(columns().get(column), row.cell(column).toString());
     }
     return Optional.of(cells);
+  }
+
+  /** Passes on the cells of all rows, from the first one and as often as it is called. */
+  public void forEach(TableText.Rows out) throws IOException {
+    table.forEach(out);
   }
 
   /** The line on which the latest row starts. */

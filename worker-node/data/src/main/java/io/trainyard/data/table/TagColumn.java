@@ -1,5 +1,9 @@
 package io.trainyard.data.table;
 
+import io.trainyard.data.table.column.ColumnProfile;
+import io.trainyard.data.tags.FlagColumns;
+import java.util.ArrayList;
+import java.util.Objects;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -16,15 +20,19 @@ import java.util.stream.Stream;
 final class TagColumn {
   private TagColumn() {}
 
-  static TagSurvey find(ProfiledTable table, UploadOptions options) {
-    return named(table, options)
-        .orElseGet(() -> TagSurvey.choose(table.layout().names(), name -> survey(table, name)));
-  }
-
-  static UploadOptions asLabel(TagLabel tags, UploadOptions options) {
-    Map<String, String> fields = options.fields();
-    fields.put("label", tags.column());
-    return UploadOptions.of(fields);
+  /**
+   * The column with the tags, or one for each tag.
+   *
+   * @param added the label that a preview shows for the latter, and that a client may send back
+   */
+  static List<TagSurvey> find(ProfiledTable table, UploadOptions options, String added) {
+    List<TagSurvey> all = table.layout().names().stream().map(name -> survey(table, name, options)).toList();
+    String label = Objects.requireNonNullElse(options.label(), "");
+    List<TagSurvey> flags = label.equals(added) ? FlagColumns.among(all) : FlagColumns.named(label, all);
+    if (!flags.isEmpty() && table.layout().find(List.of(label))[0] < 0) {
+      return flags;
+    }
+    return named(table, options).map(List::of).orElseGet(() -> TagSurvey.choose(all));
   }
 
   /** Returns a refusal that offers tags if the label was the trouble and looks like them. */
@@ -39,7 +47,7 @@ final class TagColumn {
     List<String> names = table.layout().names();
     Stream<TagSurvey> likely =
         names.stream()
-            .map(name -> survey(table, name))
+            .map(name -> survey(table, name, options))
             .filter(
                 column ->
                     column.hasUsualName() || column.column().equals(names.get(names.size() - 1)));
@@ -59,12 +67,16 @@ final class TagColumn {
             .map(Map.Entry::getKey);
     return Stream.concat(Stream.ofNullable(options.label()), used)
         .findFirst()
-        .map(name -> survey(table, name));
+        .map(name -> survey(table, name, options));
   }
 
-  private static TagSurvey survey(ProfiledTable table, String name) {
+  private static TagSurvey survey(ProfiledTable table, String name, UploadOptions options) {
     int column = ColumnDetection.find(table.layout(), "label", name);
-    return new TagSurvey(
-        table.layout().names().get(column), table.profiles().get(column).someTexts());
+    ColumnProfile profile = table.profiles().get(column);
+    List<String> cells = new ArrayList<>(profile.someTexts());
+    if (profile.gaps() > 0) {
+      cells.add("");
+    }
+    return new TagSurvey(table.layout().names().get(column), cells, options.tagSeparator());
   }
 }

@@ -1,26 +1,111 @@
 package io.trainyard.data.table;
 
+import java.io.EOFException;
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.kind.DataReader;
-import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.folder.LabelledArchive;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.file.TextFile;
+import io.trainyard.data.table.column.TextLengths;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.contract.dataset.DatasetFault;
 import java.io.IOException;
+import io.trainyard.contract.dataset.ImportNote;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import io.trainyard.contract.error.ReasonCode;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 
-/** Reads archives with a folder of .txt files for each class. */
-public final class TextArchiveReader implements DataReader {
+/**
+ * Reads archives of .txt files. Holds the start of one file in memory.
+ *
+ * @param besideSounds whether they may be transcripts, which only class folders make a dataset
+ */
+public record TextArchiveReader(boolean besideSounds) implements DataReader {
+  /** Sets of pictures may have a few .txt files for each picture, with its boxes or captions. */
+  private static final int TEXTS_PER_PICTURE = 10;
+
   @Override
   public boolean recognises(Upload upload) throws IOException {
-    return TextArchive.hasTexts(upload.file());
+    long[] surplus = {0};
+    try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
+      zip.forEach((path, entry) -> surplus[0] += path.ending().equals("txt") ? 1 : isPicture(path) ? -TEXTS_PER_PICTURE : 0);
+    }
+    return surplus[0] > 1;
+  }
+
+  /** A file without an ending beside the folders, such as README, says nothing. */
+  private static boolean isPicture(ArchivePath path) {
+    return path.isPicture() && (path.hasEnding() || !path.file().matches("[A-Z]+"));
   }
 
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
-    Upload.refuseTableSplits(upload.options());
-    return TextFolderReader.read(
-        upload.file(),
-        upload.test(),
-        upload.options(),
-        upload.folder(),
-        upload.limits(),
-        upload.holdOut());
+    LabelChoice label = LabelChoice.of(upload.options());
+    ItemStaging staging = upload.openStaging();
+    FileStaging files = new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
+    try (LabelledArchive training = files.open(upload.file(), FileKind.TEXTS, null)) {
+      if (besideSounds && !training.hasClassFolders()) {
+        throw DatasetErrors.invalidFile(ReasonCode.TEXTS_WITHOUT_CLASSES, upload.file().name());
+      }
+      TextStaging texts = new TextStaging(files, width(training));
+      addAll(training, files, texts);
+      if (upload.test().isPresent()) {
+        try (LabelledArchive test = files.open(upload.test().get(), FileKind.TEXTS, staging.classes().sortedNames())) {
+          addAll(test, files, texts);
+        }
+      }
+      files.replaceDeeperFolders(null);
+      return texts.toDataset();
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  private static int width(LabelledArchive archive) throws IOException {
+    TextLengths lengths = new TextLengths();
+    // The second reading reports the faults.
+    DatasetFaults unreported = new DatasetFaults();
+    List<String> unused = archive.forEach((path, place, entry) -> unpack(archive, path, entry, unreported).ifPresent(text -> lengths.add(text.text(), 1)));
+    return lengths.width();
+  }
+
+  private static void addAll(LabelledArchive archive, FileStaging files, TextStaging texts) throws IOException {
+    LabelledArchive.Visitor add =
+        (path, place, entry) -> {
+          Optional<TextFile> text = unpack(archive, path, entry, files.faults());
+          if (text.isPresent()) {
+            texts.add(text.get(), place, ItemOrigin.ofFile(path.whole()));
+          }
+        };
+    files.notes().addAll(archive.forEach(add));
+  }
+
+  /** Returns empty after it added a fault. */
+  private static Optional<TextFile> unpack(LabelledArchive archive, ArchivePath path, ZipEntry entry, DatasetFaults faults) throws IOException {
+    ImportNote fault;
+    try (InputStream in = archive.zip().open(entry)) {
+      Optional<TextFile> file = TextFile.read(path.toString(), in);
+      if (file.isPresent() && !TextCells.of(file.get().text()).isEmpty()) {
+        return file;
+      }
+      fault = file.isPresent() ? ImportNote.FAULT_EMPTY : ImportNote.FAULT_NO_TEXT;
+    } catch (ZipException | EOFException e) {
+      fault = ImportNote.FAULT_CUT_OFF;
+    }
+    faults.add(DatasetFault.ofFile(path.toString(), fault.sentence()));
+    return Optional.empty();
   }
 }

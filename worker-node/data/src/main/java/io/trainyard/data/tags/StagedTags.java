@@ -1,5 +1,7 @@
 package io.trainyard.data.tags;
 
+import io.trainyard.data.staging.StagedPool;
+import java.util.stream.Collectors;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TagLabel;
@@ -88,6 +90,13 @@ public final class StagedTags {
   /** Whether all these tags can be added. */
   public static boolean areValid(String joined) {
     return TagCells.split(joined).stream().allMatch(ClassNumbering::isValidName);
+  }
+
+  /** Call it after the last item. */
+  public StagedPool.Tags ofItems() {
+    List<String> names = numbering.sortedNames();
+    int[] positions = numbering.sortedPositions();
+    return (split, item) -> part(split).tagsOf(item).mapToObj(tag -> names.get(positions[tag])).collect(Collectors.toSet());
   }
 
   private String column() {

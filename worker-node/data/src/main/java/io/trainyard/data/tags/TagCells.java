@@ -1,5 +1,9 @@
 package io.trainyard.data.tags;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.text.GapWords;
 import java.util.ArrayList;
@@ -9,7 +13,7 @@ import java.util.regex.Pattern;
 /** Splits a cell such as red|big, "red, big" or ['red', 'big'] into its tags. */
 public final class TagCells {
   private static final Pattern LIST =
-      Pattern.compile("(?s)\\[[^|]*]|[\\[({]\\s*['\"].*[])}]|\\{[^|]*}|\\(\\)");
+      Pattern.compile("(?s)\\[[^|]*]|[\\[({]\\s*['\"].*[])}]|\\{[^|]*}|\\(\\)|c\\(\".*\\)|<\\S+>");
 
   /** NumPy prints lists without commas. */
   private static final Pattern WHOLE_NUMBERS = Pattern.compile("[\\d\\s]*");
@@ -23,22 +27,48 @@ public final class TagCells {
    * Returns the different tags in their order; none for an empty cell or one such as NA.
    *
    * @param separator counts outside of lists, as does a line break; {@link TagLabel#JOINER} always
-   *     does
+   *     does. See {@link TagLabel#separator} for an empty one
    */
   public static List<String> parse(String cell, String separator) {
     String text = strip(cell);
-    if (GapWords.isCertain(text) || text.equals("set()")) {
+    if (GapWords.isCertain(text) || text.equals("set()") || text.equals("character(0)")) {
       return List.of();
     }
-    String joined =
-        isList(text)
-            ? String.join(TagLabel.JOINER, items(text.substring(1, text.length() - 1)))
-            : text.replace(separator, TagLabel.JOINER).replace("\n", TagLabel.JOINER);
-    return split(joined).stream()
+    return split(String.join(TagLabel.JOINER, parts(text, separator))).stream()
         .map(TagCells::strip)
         .filter(tag -> !tag.isEmpty())
         .distinct()
         .toList();
+  }
+
+  private static List<String> parts(String text, String separator) {
+    Optional<List<String>> json = JsonTags.of(text);
+    if (json.isPresent()) {
+      return json.get();
+    }
+    if (separator.isEmpty() && isVector(text)) {
+      List<String> flags = flags(text);
+      return IntStream.range(0, flags.size()).filter(at -> FlagColumns.isSet(flags.get(at))).mapToObj(Integer::toString).toList();
+    }
+    if (isList(text)) {
+      String list = text.substring(text.startsWith("c(") ? 2 : 1, text.length() - 1);
+      return text.startsWith("<") ? List.of(list.split("><", -1)) : items(list);
+    }
+    return (separator.isEmpty() ? text : text.replace(separator, "\n")).lines().toList();
+  }
+
+  /** Such as [0, 1, 0], or NumPy's [0. 1. 0.]. */
+  static boolean isVector(String cell) {
+    return cell.matches("(?s)[\\[(].*\\S.*[])]") && flags(cell).stream().allMatch(FlagColumns::isFlag);
+  }
+
+  static List<String> flags(String vector) {
+    return List.of(vector.substring(1, vector.length() - 1).strip().split("[,\\s]+", -1));
+  }
+
+  /** Of two texts of joined tags. */
+  public static String union(String some, String others) {
+    return Stream.concat(split(some).stream(), split(others).stream()).distinct().collect(Collectors.joining(TagLabel.JOINER));
   }
 
   /** The reverse of joining tags with {@link TagLabel#JOINER}. */

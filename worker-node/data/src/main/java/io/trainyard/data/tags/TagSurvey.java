@@ -1,5 +1,8 @@
 package io.trainyard.data.tags;
 
+import io.trainyard.contract.dataset.DataWarning;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
@@ -24,8 +27,9 @@ import java.util.stream.Stream;
  * What some cells of a column say about its tags.
  *
  * @param cells different ones
+ * @param asked the separator that the user has named
  */
-public record TagSurvey(String column, Collection<String> cells) {
+public record TagSurvey(String column, Collection<String> cells, @Nullable String asked) {
   /** What columns of tags are usually called. */
   private static final Set<String> NAMES =
       Set.of(
@@ -42,6 +46,12 @@ public record TagSurvey(String column, Collection<String> cells) {
   /** A mark in fewer than one in so many of the cells with another one is part of a tag. */
   private static final int STRAY = 20;
 
+  /** These can also stand within one tag, so they are only proposed. */
+  private static final List<String> OTHER_MARKS = List.of("/", "+", "&", " and ", "_", "-", ":", ".");
+
+  /** No more tags have blanks between them, and no sentence is among them. */
+  private static final Pattern WORDS = Pattern.compile("([^\\s\"]*[^\\s.!?:\"]( +|$)){0,20}");
+
   private static final Pattern RANGE = Pattern.compile("[\\[(][-\\d.]+, ?[-\\d.]+[])]");
 
   private static final Pattern NUMBER =
@@ -56,16 +66,21 @@ public record TagSurvey(String column, Collection<String> cells) {
     return label == null ? NAMES : Set.of(label.strip().toLowerCase(Locale.ROOT));
   }
 
-  /** Returns the column that is to be read as tags, or throws the question for it. */
-  public static TagSurvey choose(List<String> columns, Function<String, TagSurvey> survey) {
-    List<TagSurvey> all = columns.stream().map(survey).toList();
+  /** Returns the column with the tags, or one for each tag, or throws the question for them. */
+  public static List<TagSurvey> choose(List<TagSurvey> all) {
     List<TagSurvey> looking = all.stream().filter(TagSurvey::looksLikeTags).toList();
     List<TagSurvey> named = all.stream().filter(TagSurvey::hasUsualName).toList();
     List<TagSurvey> both = looking.stream().filter(TagSurvey::hasUsualName).toList();
+    // Short texts, too, combine words.
+    List<TagSurvey> marked = looking.stream().filter(one -> !one.separator().equals(" ")).toList();
+    List<TagSurvey> flags = FlagColumns.among(all);
+    if (named.isEmpty() && marked.isEmpty() && !flags.isEmpty()) {
+      return flags;
+    }
     List<TagSurvey> best =
-        Stream.of(both, named, looking).filter(some -> !some.isEmpty()).findFirst().orElse(all);
+        Stream.of(both, named, marked, looking).filter(some -> !some.isEmpty()).findFirst().orElse(all);
     if (best.size() == 1) {
-      return best.get(0);
+      return best;
     }
     throw DatasetErrors.missingOption(
             "label",
@@ -83,12 +98,31 @@ public record TagSurvey(String column, Collection<String> cells) {
   }
 
   private String separator() {
+    if (asked != null) {
+      return asked;
+    }
+    if (hasVectors()) {
+      return "";
+    }
+    if (combinations(",").findAny().isEmpty()
+        && cellsWith(";") == 0
+        && cells.stream().allMatch(cell -> cell.length() < 500 && WORDS.matcher(cell).matches())
+        && combines(" ")) {
+      return " ";
+    }
     long commas = cellsWith(",");
     long semicolons = cellsWith(";");
     if (isNoStray(cellsWith(TagLabel.JOINER), Math.max(commas, semicolons))) {
       return TagLabel.JOINER;
     }
     return isNoStray(semicolons, commas) ? ";" : ",";
+  }
+
+  /** Lists of the numbers 0 and 1 that are tags themselves would not all have one length. */
+  private boolean hasVectors() {
+    List<String> filled = cells.stream().map(String::strip).filter(cell -> !cell.isEmpty()).toList();
+    return filled.stream().allMatch(TagCells::isVector)
+        && filled.stream().allMatch(cell -> TagCells.flags(cell).size() > 1) && filled.stream().map(cell -> TagCells.flags(cell).size()).distinct().count() == 1;
   }
 
   private static boolean isNoStray(long cells, long others) {
@@ -104,11 +138,14 @@ public record TagSurvey(String column, Collection<String> cells) {
    * each word in its place, the parts of sentences do not recur, and 1,5 is a number.
    */
   public boolean looksLikeTags() {
-    if (combinations().allMatch(TagSurvey::isNumber)
-        || cells.stream().allMatch(RANGE.asMatchPredicate())) {
+    return combines(separator());
+  }
+
+  private boolean combines(String separator) {
+    if (combinations(separator).allMatch(TagSurvey::isNumber)
+        || cells.stream().allMatch(cell -> cell.isEmpty() || RANGE.matcher(cell).matches())) {
       return false;
     }
-    String separator = separator();
     Map<String, List<List<Integer>>> places = new HashMap<>();
     for (String cell : cells) {
       List<String> tags = TagCells.parse(cell, separator);
@@ -121,7 +158,7 @@ public record TagSurvey(String column, Collection<String> cells) {
     int all = places.values().stream().mapToInt(List::size).sum();
     places.values().removeIf(own -> new HashSet<>(own).size() == 1);
     return 2 * places.values().stream().mapToInt(List::size).sum() > all
-        && combinations()
+        && combinations(separator)
             .anyMatch(cell -> places.keySet().containsAll(TagCells.parse(cell, separator)));
   }
 
@@ -129,26 +166,46 @@ public record TagSurvey(String column, Collection<String> cells) {
     return !TagCells.isList(cell) && NUMBER.matcher(cell).matches();
   }
 
+  /** Whether some cell has several tags, or the user has said that cells can. */
+  public boolean hasLists() {
+    return asked != null || combinations(separator()).findAny().isPresent();
+  }
+
+  /** Shows a guess about the separator, or that none was found. */
+  public Optional<DataWarning> note() {
+    String separator = separator();
+    String name = Words.printable(column);
+    if (separator.isEmpty()) {
+      return Optional.of(DataWarning.of(ImportNote.TAGS_BY_PLACE, Map.of(), name));
+    }
+    if (asked == null && separator.equals(" ")) {
+      return Optional.of(DataWarning.of(ImportNote.TAGS_BY_BLANKS, Map.of("tagSeparator", TagLabel.JOINER), name, example(" ")));
+    }
+    return OTHER_MARKS.stream()
+        .filter(mark -> !hasLists() && combines(mark))
+        .findFirst()
+        .map(mark -> DataWarning.of(ImportNote.TAGS_NOT_SPLIT, Map.of("tagSeparator", mark), name, example(mark), mark));
+  }
+
   /** The note for a column that was read as classes. */
   public String offer() {
-    return ImportNote.LOOKS_LIKE_TAGS.sentence(Words.printable(column), example());
+    return ImportNote.LOOKS_LIKE_TAGS.sentence(Words.printable(column), example(separator()));
   }
 
   /** For a column that cannot be read as classes. */
   public TrainyardException refusal() {
     TrainyardException refusal =
         DatasetErrors.invalidOption(
-            "predict", ReasonCode.LABEL_HAS_TAGS, Words.printable(column), example());
+            "predict", ReasonCode.LABEL_HAS_TAGS, Words.printable(column), example(separator()));
     return new TrainyardException(
         refusal.problem().withChoices(List.of(LabelKind.TAGS.word())), null);
   }
 
-  private String example() {
-    return Words.printable(combinations().findFirst().orElse(""));
+  private String example(String separator) {
+    return Words.printable(combinations(separator).findFirst().orElse(""));
   }
 
-  private Stream<String> combinations() {
-    String separator = separator();
+  private Stream<String> combinations(String separator) {
     return cells.stream().filter(cell -> TagCells.parse(cell, separator).size() > 1);
   }
 }

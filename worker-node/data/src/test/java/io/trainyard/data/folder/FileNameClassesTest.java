@@ -26,7 +26,7 @@ class FileNameClassesTest {
     "cat.jpg, "
   })
   void findsTheClassBeforeTheNumber(String file, String expected) {
-    assertThat(new FileNameClasses(FileKind.PICTURES).classOf(ArchivePath.parse(file)).orElse(null))
+    assertThat(new FileNameClasses(FileKind.PICTURES, FileNameClasses.NUMBERED).classOf(ArchivePath.parse(file)).orElse(null))
         .isEqualTo(expected);
   }
 
@@ -47,7 +47,7 @@ class FileNameClassesTest {
   }
 
   private static boolean areClasses(IntFunction<String> name) {
-    FileNameClasses classes = new FileNameClasses(FileKind.PICTURES);
+    FileNameClasses classes = new FileNameClasses(FileKind.PICTURES, FileNameClasses.NUMBERED);
     IntStream.range(0, 20).mapToObj(name).map(ArchivePath::parse).forEach(classes::add);
     return classes.areClasses();
   }

@@ -56,8 +56,7 @@ class LabelledArchiveTest {
     assertThatThrownBy(() -> read(LabelChoice.DETECTED, "", "a.jpg"))
         .hasMessageContaining("has no films");
     assertThatThrownBy(() -> read(LabelChoice.DETECTED, "", "a.avi"))
-        .hasMessageContaining("for the films in")
-        .hasMessageContaining("cat/1.avi");
+        .hasMessageStartingWith(CodedReason.of(FILMS.withoutClasses(), "films.zip").sentence());
   }
 
   private List<String> read(LabelChoice choice, String table, String... files) throws IOException {
@@ -70,7 +69,7 @@ class LabelledArchiveTest {
       out.write(table.getBytes(UTF_8));
     }
     try (LabelledArchive archive =
-        LabelledArchive.open(new DatasetFile(zip, "films.zip"), FILMS, folder, List.of(), choice)) {
+        LabelledArchive.open(new DatasetFile(zip, "films.zip"), FILMS, folder, null, choice)) {
       return archive.forEach(
           (path, place, entry) -> labels.add(path + "=" + place.className().orElseThrow()));
     }

@@ -110,7 +110,7 @@ class TagCellsTest {
   }
 
   private static TagSurvey survey(String cells) {
-    return new TagSurvey("label", List.of(cells.split("/", -1)));
+    return new TagSurvey("label", List.of(cells.split("/", -1)), null);
   }
 
   private static String text(Random random, String letters) {

@@ -26,7 +26,8 @@ public final class PictureArchive implements AutoCloseable {
   private final long archiveBytes;
   private final UnpackedSizeLimit sizeLimit;
 
-  private PictureArchive(LabelledArchive archive, long archiveBytes) {
+  /** Closing this closes the archive. */
+  public PictureArchive(LabelledArchive archive, long archiveBytes) {
     this.archive = archive;
     this.archiveBytes = archiveBytes;
     this.sizeLimit = newSizeLimit();
@@ -83,28 +84,9 @@ public final class PictureArchive implements AutoCloseable {
     }
   }
 
-  /** As {@link LabelledArchive#open}. */
-  public static PictureArchive open(
-      DatasetFile file, Path folder, Collection<String> knownClasses, LabelChoice label)
-      throws IOException {
-    long bytes = Files.size(file.path());
-    return new PictureArchive(
-        LabelledArchive.open(file, FileKind.PICTURES, folder, knownClasses, label), bytes);
-  }
-
   /** As {@link LabelledArchive#forEach}. */
   public List<String> forEach(Visitor visitor) throws IOException {
     return archive.forEach(within(sizeLimit, visitor));
-  }
-
-  /** What the label is called if it is a number, which then stands in place of each class. */
-  public Optional<String> numberName() {
-    return archive.numberName();
-  }
-
-  /** As {@link LabelledArchive#tagLabel}. */
-  public Optional<TagLabel> tagLabel() {
-    return archive.tagLabel();
   }
 
   /** The number of files that have the name of a picture. */

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits how much an archive may unpack to, as a multiple of its own size that no collection of PNG
  * and JPEG files reaches. So a zip bomb costs no more than a large upload. Thread-safe.
  */
-final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
+public final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
   /** Limit for a single picture file. */
   static final int MAX_FILE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
 
@@ -26,7 +26,7 @@ final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
   private final AtomicLong bytes;
   private final AtomicLong pixels;
 
-  UnpackedSizeLimit(DatasetFile archive, long archiveBytes) {
+  public UnpackedSizeLimit(DatasetFile archive, long archiveBytes) {
     this.archive = archive;
     this.bytes = new AtomicLong(FREE_BYTES + BYTES_PER_BYTE * archiveBytes);
     this.pixels = new AtomicLong(FREE_PIXELS + PIXELS_PER_BYTE * archiveBytes);
@@ -39,7 +39,7 @@ final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
    * @throws UnreadablePictureException if it has more than {@value #MAX_FILE_BYTES} bytes, or
    *     another size than declared
    */
-  byte[] unpack(InputStream entry, long declaredBytes, boolean again)
+  public byte[] unpack(InputStream entry, long declaredBytes, boolean again)
       throws IOException, UnreadablePictureException {
     if (declaredBytes > MAX_FILE_BYTES) {
       throw new UnreadablePictureException(

@@ -65,7 +65,7 @@ public final class SensorArchive implements Closeable {
       DatasetFile file, Path folder, UploadOptions options, List<String> sensors)
       throws IOException {
     Boolean asked = options.series().joinFiles();
-    if (Boolean.FALSE.equals(asked) || !TableArchive.isZip(file)) {
+    if (Boolean.FALSE.equals(asked) || !UntrustedZipFile.startsLikeOne(file)) {
       return Optional.empty();
     }
     Set<String> names = new HashSet<>(sensors);

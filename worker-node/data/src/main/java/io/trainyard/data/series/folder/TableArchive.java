@@ -81,7 +81,7 @@ public final class TableArchive implements Closeable {
    */
   public static Optional<TableArchive> open(
       DatasetFile file, Collection<String> knownClasses, boolean apart) throws IOException {
-    if (!isZip(file)) {
+    if (!UntrustedZipFile.startsLikeOne(file)) {
       return Optional.empty();
     }
     TableArchive archive = new TableArchive(UntrustedZipFile.open(file), knownClasses);
@@ -93,14 +93,6 @@ public final class TableArchive implements Closeable {
       if (!kept) {
         archive.close();
       }
-    }
-  }
-
-  static boolean isZip(DatasetFile file) throws IOException {
-    try (InputStream in = Files.newInputStream(file.path())) {
-      // The reader of tables words the fault of a damaged workbook.
-      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
-          && ZipDirectorySize.of(file.path()).isPresent();
     }
   }
 

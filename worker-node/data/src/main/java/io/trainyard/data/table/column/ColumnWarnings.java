@@ -47,7 +47,7 @@ public final class ColumnWarnings {
   /** Names the other reading of a label that was detected, if there is a likely one. */
   public static List<String> ofLabel(
       List<TableColumn> columns, TableColumn label, boolean guessed) {
-    TagSurvey tags = new TagSurvey(label.name(), label.profile().someTexts());
+    TagSurvey tags = new TagSurvey(label.name(), label.profile().someTexts(), null);
     if (!label.isNumberLabel() && tags.looksLikeTags()) {
       return List.of(tags.offer());
     }

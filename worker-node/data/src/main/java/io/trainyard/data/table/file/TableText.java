@@ -1,5 +1,6 @@
 package io.trainyard.data.table.file;
 
+import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
@@ -77,7 +78,7 @@ public final class TableText implements Closeable {
   }
 
   /** Another text that stands for the same file, so it has its name and its warnings. */
-  public TableText rewritten(Path folder, String delimiter, RowSource rows) throws IOException {
+  public TableText rewritten(Path folder, String delimiter, RowSource rows, List<String> more) throws IOException {
     ConvertedFile.Conversion conversion =
         path -> {
           long[] written = {0};
@@ -93,7 +94,7 @@ public final class TableText implements Closeable {
                   out.append(line);
                 });
           }
-          return warnings();
+          return Stream.concat(warnings().stream(), more.stream()).toList();
         };
     ConvertedFile text = ConvertedFile.convert(Origin.TEXT, folder, conversion);
     return new TableText(name, text, TextEncoding.detect(name, text.path()));

@@ -1,7 +1,11 @@
 package io.trainyard.data.table.leak;
 
+import io.trainyard.data.staging.StagedPool;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
 import static java.util.stream.Collectors.joining;
-
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
@@ -36,6 +40,7 @@ final class GivenAwayLabel {
 
   private static final int MAX_WARNINGS = 3;
   private static final int MAX_PARTS = 30;
+  private static final int MAX_TAGS = 10;
 
   private final RowSample sample;
   private final boolean number;
@@ -64,11 +69,7 @@ final class GivenAwayLabel {
 
   /** Says nothing if no other column would be left: then the task is merely easy. */
   List<DataWarning> warnings(TableScan table, List<TableColumn> inputs, List<String> classNames) {
-    int[] found =
-        IntStream.range(0, inputs.size())
-            .filter(input -> !CodeDetection.namesPlacesOrProducts(inputs.get(input)))
-            .filter(input -> givesAway(inputs.get(input), sample.inputs()[input]))
-            .toArray();
+    int[] found = alone(inputs);
     if (found.length == 0) {
       return ofSeveral(table, inputs).stream().toList();
     }
@@ -76,6 +77,30 @@ final class GivenAwayLabel {
         .limit(leavesOthers(found.length, table, inputs) ? MAX_WARNINGS : 0)
         .mapToObj(input -> warning(table, inputs.get(input), sample.inputs()[input], classNames))
         .toList();
+  }
+
+  /** The same for the most frequent tags, each as a label of its own. */
+  static List<DataWarning> ofTags(RowSample sample, StagedPool pool, TableScan table, List<TableColumn> inputs) {
+    Map<String, Long> counts =
+        IntStream.of(sample.items())
+            .boxed()
+            .flatMap(item -> pool.tagsOf(item).stream())
+            .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()));
+    Map<Integer, DataWarning> found = new TreeMap<>();
+    for (String tag : counts.keySet().stream().sorted(Comparator.comparing(counts::get).reversed()).limit(MAX_TAGS).toList()) {
+      GivenAwayLabel own = new GivenAwayLabel(sample.labelledBy(item -> pool.tagsOf(item).contains(tag)), false);
+      for (int input : own.alone(inputs)) {
+        found.putIfAbsent(input, own.warning(table, inputs.get(input), sample.inputs()[input], List.of("", tag)));
+      }
+    }
+    return found.values().stream().limit(leavesOthers(found.size(), table, inputs) ? MAX_WARNINGS : 0).toList();
+  }
+
+  private int[] alone(List<TableColumn> inputs) {
+    return IntStream.range(0, inputs.size())
+        .filter(input -> !CodeDetection.namesPlacesOrProducts(inputs.get(input)))
+        .filter(input -> givesAway(inputs.get(input), sample.inputs()[input]))
+        .toArray();
   }
 
   private static boolean leavesOthers(int found, TableScan table, List<TableColumn> inputs) {
@@ -147,8 +172,9 @@ final class GivenAwayLabel {
       TableScan table, TableColumn column, double[] values, List<String> classNames) {
     int row =
         IntStream.range(0, values.length)
-            .filter(i -> !Double.isNaN(values[i]))
-            .findFirst()
+            .filter(i -> number || !classNames.get((int) sample.labels()[i]).isEmpty())
+            .boxed()
+            .min(Comparator.comparing(i -> Double.isNaN(values[i])))
             .orElse(0);
     double label = sample.labels()[row];
     return DataWarning.of(

@@ -1,5 +1,7 @@
 package io.trainyard.data.table.leak;
 
+import io.trainyard.data.table.column.ColumnPreviews;
+import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
@@ -39,9 +41,9 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
     return table.options().split() != null
         ? NONE
         : read(table).stream()
-            .filter(ids -> ids.certainty() != RepeatedIds.Certainty.NONE)
-            .min(Comparator.comparing(RepeatedIds::certainty))
-            .map(ids -> detected(table, ids))
+            .filter(one -> one.ids().certainty() != RepeatedIds.Certainty.NONE)
+            .min(Comparator.comparing(one -> one.ids().certainty()))
+            .map(one -> detected(table, one.column(), one.ids()))
             .orElse(NONE);
   }
 
@@ -76,20 +78,20 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
                         .formatted(Words.printable(name))));
   }
 
-  private static List<RepeatedIds> read(TableScan table) throws IOException {
-    List<RepeatedIds> candidates =
+  private static List<Candidate> read(TableScan table) throws IOException {
+    List<Candidate> candidates =
         table.columns().stream()
             .filter(RepeatedIds::mayHaveIds)
             .sorted(Comparator.comparing(column -> IdName.of(column.name())))
             .limit(MAX_CANDIDATES)
-            .map(column -> new RepeatedIds(column, table))
+            .map(column -> new Candidate(column, table))
             .toList();
     if (!candidates.isEmpty()) {
       try (DataRows rows = table.rows().open()) {
         for (Row row = new Row(); rows.read(row); ) {
           double label = table.label().applyAsDouble(row);
           for (int i = 0; i < candidates.size() && !Double.isNaN(label); i++) {
-            candidates.get(i).add(row, label);
+            candidates.get(i).ids().add(row.cell(candidates.get(i).column().index()), label);
           }
         }
       }
@@ -97,20 +99,14 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
     return candidates;
   }
 
-  private static GroupColumn detected(TableScan table, RepeatedIds ids) {
-    TableColumn column = ids.column();
-    String name = Words.printable(column.name());
-    if (ids.certainty() != RepeatedIds.Certainty.PERHAPS
-        && (!column.isInput() || isDispensable(table, column))) {
-      Map<String, String> none = Map.of("group", UploadOptions.NO_GROUP);
-      return new GroupColumn(
-          column, List.of(DataWarning.of(ImportNote.IDS_GROUPED, none, name, ids.example())));
+  private record Candidate(TableColumn column, RepeatedIds ids) {
+    Candidate(TableColumn column, TableScan table) {
+      this(column, new RepeatedIds(column.name(), ColumnPreviews.of(column).distinct() >= ColumnPreview.MAX_COUNTED, table.labelColumn().isNumberLabel(), table.rowCount(), RepeatedIds.MIN_IDS));
     }
-    String word = TableScan.inCommand(column);
-    return new GroupColumn(
-        null,
-        List.of(
-            DataWarning.of(
-                ImportNote.IDS_APART, Map.of("group", word), name, ids.example(), word)));
+  }
+
+  private static GroupColumn detected(TableScan table, TableColumn column, RepeatedIds ids) {
+    boolean grouped = ids.certainty() != RepeatedIds.Certainty.PERHAPS && (!column.isInput() || isDispensable(table, column));
+    return new GroupColumn(grouped ? column : null, List.of(ids.warning(grouped, TableScan.inCommand(column))));
   }
 }

@@ -1,5 +1,8 @@
 package io.trainyard.data.table.leak;
 
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
@@ -19,9 +22,9 @@ import java.util.SplittableRandom;
  * Judges by a sample of its cells whether a column has ids that tie rows together. The ids of
  * individuals always do; others only if the rows of an id agree in their label. Not thread-safe.
  */
-final class RepeatedIds {
+public final class RepeatedIds {
   /** How sure it is that rows belong together; the surest first. */
-  enum Certainty {
+  public enum Certainty {
     INDIVIDUALS,
     IDS,
     PERHAPS,
@@ -30,7 +33,7 @@ final class RepeatedIds {
 
   private static final int SAMPLED_ROWS = 50_000;
   private static final int MIN_INDIVIDUALS = 10;
-  private static final int MIN_IDS = 20;
+  static final int MIN_IDS = 20;
 
   /** Of the rows of individuals, one in so many must repeat an id. */
   private static final int RARE = 50;
@@ -41,7 +44,8 @@ final class RepeatedIds {
   private static final double LOOSE = 0.5;
   private static final double TIGHT = 0.1;
 
-  private final TableColumn column;
+  private final String column;
+  private final int fewestIds;
   private final IdName name;
   private final boolean many;
   private final boolean numberLabel;
@@ -54,12 +58,17 @@ final class RepeatedIds {
   private double differences;
   private String example = "";
 
-  RepeatedIds(TableColumn column, TableScan table) {
+  /**
+   * @param many whether the column has too many different cells to count them
+   * @param fewestIds from how many on a column without the name of individuals has ids
+   */
+  public RepeatedIds(String column, boolean many, boolean numberLabel, long rows, int fewestIds) {
     this.column = column;
-    this.name = IdName.of(column.name());
-    this.many = ColumnPreviews.of(column).distinct() >= ColumnPreview.MAX_COUNTED;
-    this.numberLabel = table.labelColumn().isNumberLabel();
-    this.step = 1 + table.rowCount() / SAMPLED_ROWS;
+    this.name = IdName.of(column);
+    this.many = many;
+    this.numberLabel = numberLabel;
+    this.step = 1 + rows / SAMPLED_ROWS;
+    this.fewestIds = fewestIds;
   }
 
   /** Whether it is worth reading the column. */
@@ -77,7 +86,7 @@ final class RepeatedIds {
   }
 
   /** The same for cells that differ only in letter case and outer blanks; 0 for a gap. */
-  static long key(CharSequence cell) {
+  public static long key(CharSequence cell) {
     String id = cell.toString().strip().toLowerCase(Locale.ROOT);
     long key = 0;
     for (int i = 0; i < id.length(); i++) {
@@ -87,8 +96,7 @@ final class RepeatedIds {
   }
 
   /** Of many ids, some are taken with all their rows: a sample of rows would miss the repeats. */
-  void add(Row row, double label) {
-    CharSequence cell = row.cell(column.index());
+  public void add(CharSequence cell, double label) {
     long key = key(cell);
     boolean sampled = (many ? Math.floorMod(key, step) : random.nextLong(step)) == 0;
     if (key == 0 || !sampled || rows == labels.length) {
@@ -103,17 +111,25 @@ final class RepeatedIds {
     }
   }
 
-  TableColumn column() {
+  public String column() {
     return column;
   }
 
-  /** An id that is repeated. */
-  String example() {
-    return example;
+  /** Says that the rows of an id stay together, or else proposes that with this word for the column. */
+  public DataWarning warning(boolean grouped, String word) {
+    String shown = Words.printable(column);
+    return grouped
+        ? DataWarning.of(ImportNote.IDS_GROUPED, Map.of("group", UploadOptions.NO_GROUP), shown, example)
+        : DataWarning.of(ImportNote.IDS_APART, Map.of("group", word), shown, example, word);
   }
 
-  Certainty certainty() {
-    int ids = firstLabels.size();
+  /** Of the different ids in the sample. */
+  public int count() {
+    return firstLabels.size();
+  }
+
+  public Certainty certainty() {
+    int ids = count();
     int repeats = rows - ids;
     boolean coded = 10 * codes >= 9 * rows;
     boolean individuals = name == IdName.ID_OF_INDIVIDUAL || (name == IdName.INDIVIDUAL && coded);
@@ -122,14 +138,14 @@ final class RepeatedIds {
     }
     if (name != IdName.OTHER) {
       boolean enough =
-          ids >= (name == IdName.ID ? MIN_IDS : MIN_INDIVIDUALS) && 5 * repeats >= rows;
+          ids >= (name == IdName.ID ? fewestIds : MIN_INDIVIDUALS) && 5 * repeats >= rows;
       if (!enough || !labelsDifferAtMost(LOOSE)) {
         return Certainty.NONE;
       }
       // The id of a shop or a product may be just what the model should learn from.
       return labelsDifferAtMost(TIGHT) ? Certainty.IDS : Certainty.PERHAPS;
     }
-    if (ids < MIN_IDS || 2 * repeats < rows || !labelsDifferAtMost(TIGHT)) {
+    if (ids < fewestIds || 2 * repeats < rows || !labelsDifferAtMost(TIGHT)) {
       return Certainty.NONE;
     }
     return coded ? Certainty.IDS : Certainty.PERHAPS;

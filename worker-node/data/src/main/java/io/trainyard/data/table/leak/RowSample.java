@@ -1,5 +1,6 @@
 package io.trainyard.data.table.leak;
 
+import java.util.stream.IntStream;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,10 +13,11 @@ import java.util.function.IntPredicate;
  *
  * @param inputs for each input that is no text, its value in each row
  * @param texts a hash of each row's texts
+ * @param items the place of each row in the pool
  * @param labels the class or the number of each row
  */
 @SuppressWarnings("ArrayRecordComponent") // Samples are never compared.
-record RowSample(double[][] inputs, long[] texts, double[] labels) {
+record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) {
   private static final int MAX_ROWS = 20_000;
   private static final int MAX_CELLS = 1_000_000;
 
@@ -25,7 +27,7 @@ record RowSample(double[][] inputs, long[] texts, double[] labels) {
         draw(pool.unsplit(), Math.min(MAX_ROWS, MAX_CELLS / Math.max(1, inputs)), eligible);
     RowSample sample =
         new RowSample(
-            new double[inputs][rows.length], new long[rows.length], new double[rows.length]);
+            new double[inputs][rows.length], new long[rows.length], rows, new double[rows.length]);
     ByteBuffer row = pool.buffer();
     for (int i = 0; i < rows.length; i++) {
       pool.readInputs(rows[i], row);
@@ -36,6 +38,11 @@ record RowSample(double[][] inputs, long[] texts, double[] labels) {
       sample.texts[i] = row.hashCode();
     }
     return sample;
+  }
+
+  /** With the label 1 for the rows that pass the test, and 0 for the others. */
+  RowSample labelledBy(IntPredicate test) {
+    return new RowSample(inputs, texts, items, IntStream.of(items).mapToDouble(item -> test.test(item) ? 1 : 0).toArray());
   }
 
   int rows() {

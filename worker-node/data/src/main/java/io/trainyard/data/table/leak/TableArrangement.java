@@ -130,36 +130,21 @@ public final class TableArrangement {
       return equal.copies() || !byTime ? equal.groups() : Groups.single(choice.pool().size());
     }
     int[] ids = recorder.groups();
-    warnOfTestedIds(choice.pool(), column, ids);
+    Optional<DataWarning> tested = Groups.tested(choice.pool(), ids, column.name());
+    if (tested.isPresent()) {
+      warnings.removeAll(group.warnings());
+      warnings.add(tested.get());
+    }
     int[] joined = equal.copies() ? Groups.joined(ids, equal.groups()) : ids;
     // A row that many ids have, such as one of zeros, would chain them all together.
     return 2 * Groups.count(joined, ids.length) >= Groups.count(ids, ids.length) ? joined : ids;
-  }
-
-  private void warnOfTestedIds(StagedPool pool, TableColumn column, int[] ids) throws IOException {
-    int[] known =
-        IntStream.range(pool.firstTest(), pool.size())
-            .filter(row -> ids[row] < pool.firstTest())
-            .toArray();
-    if (known.length > 0) {
-      ItemOrigin example = pool.origin(known[0]);
-      warnings.removeAll(group.warnings());
-      warnings.add(
-          DataWarning.of(
-              ImportNote.IDS_TESTED,
-              Map.of(),
-              known.length,
-              pool.size() - pool.firstTest(),
-              Words.printable(column.name()),
-              Words.printable(example.file()) + ":" + example.line()));
-    }
   }
 
   private void warnOfColumns(StagedPool pool, List<TableColumn> inputs, IntPredicate rows)
       throws IOException {
     RowSample sample = RowSample.of(pool, inputs.size(), rows);
     warnings.addAll(
-        new GivenAwayLabel(sample, pool.numberLabel()).warnings(table, inputs, pool.classes()));
+        pool.tags() != null ? GivenAwayLabel.ofTags(sample, pool, table, inputs) : new GivenAwayLabel(sample, pool.numberLabel()).warnings(table, inputs, pool.classes()));
   }
 
   /** A group has the time of its earliest row. Rows without a time come before all others. */

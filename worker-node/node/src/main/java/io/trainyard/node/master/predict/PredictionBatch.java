@@ -79,6 +79,11 @@ final class PredictionBatch implements ItemSink {
   }
 
   @Override
+  public boolean takesListings() {
+    return true;
+  }
+
+  @Override
   public void add(String name, List<String> cells, PendingItem pending) throws IOException {
     prepareWaiting();
     enter(name, cells, pending);

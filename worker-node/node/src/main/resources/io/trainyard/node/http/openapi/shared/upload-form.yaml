@@ -54,6 +54,9 @@ multipart/form-data:
       predict:
         type: string
         description: Whether the label is `classes`, a `number` or `tags`.
+      tagSeparator:
+        type: string
+        description: What stands between the tags of a cell, such as `/` or a blank.
       mergeClasses:
         type: string
         description: >-

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TextFolderReaderTest {
+class TextArchiveReaderTest {
   private static final String RUSSIAN = "Посылка пришла очень поздно, и коробка была мокрая.";
 
   private final TableFixture tables;
   private final Map<String, byte[]> files = new TreeMap<>();
 
-  TextFolderReaderTest(@TempDir Path folder) {
+  TextArchiveReaderTest(@TempDir Path folder) {
     this.tables = new TableFixture(folder);
   }
 
@@ -62,13 +62,11 @@ class TextFolderReaderTest {
   }
 
   private ParsedDataset read(Map<String, String> options) throws IOException {
-    return TextFolderReader.read(
-        archive(),
-        Optional.empty(),
-        UploadOptions.of(options),
-        tables.folder(),
-        TableFixture.limits(),
-        HoldOut.NONE);
+    return new TextArchiveReader(false).read(upload(options));
+  }
+
+  private Upload upload(Map<String, String> options) throws IOException {
+    return new Upload(Upload.SentAs.ARCHIVE, archive(), Optional.empty(), UploadOptions.of(options), tables.folder(), TableFixture.limits());
   }
 
   @Test
@@ -109,13 +107,13 @@ class TextFolderReaderTest {
     }
     files.put("all/LICENSE", new byte[] {'x'});
 
-    assertThat(TextArchive.hasTexts(archive())).isTrue();
+    assertThat(new TextArchiveReader(false).recognises(upload(Map.of()))).isTrue();
     try (ParsedDataset read = read()) {
       assertThat(read.balance().names()).containsExactly("bad", "good");
       assertThat(TableFixture.texts(read.training())).hasSize(8).startsWith("This is text 0");
       assertThat(read.validation().orElseThrow().items()).isEqualTo(2);
       assertThat(read.testItems()).isEqualTo(4);
-      assertThat(read.warnings()).singleElement().asString().endsWith("1, such as all/LICENSE.");
+      assertThat(read.warnings()).containsExactly("1 file that is no text was left out: all/LICENSE.");
     }
   }
 
@@ -161,6 +159,6 @@ class TextFolderReaderTest {
     add("cat", 3);
     IntStream.range(0, 3).forEach(i -> files.put("cat/" + i + ".jpg", new byte[1]));
 
-    assertThat(TextArchive.hasTexts(archive())).isFalse();
+    assertThat(new TextArchiveReader(false).recognises(upload(Map.of()))).isFalse();
   }
 }

@@ -1,0 +1,45 @@
+package io.trainyard.data.folder;
+
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What tables say about each file that they list, such as its label or its group. */
+final class ListedValues<T> {
+  private final Map<Listing, Map<String, T>> byTable = new LinkedHashMap<>();
+  private final FileNames files;
+
+  /** A value, and the table that has it. */
+  record Found<T>(Listing table, T value) {}
+
+  ListedValues(FileNames files) {
+    this.files = files;
+  }
+
+  /** By the name of a file; the caller fills it. */
+  Map<String, T> of(Listing table) {
+    return byTable.computeIfAbsent(table, first -> new HashMap<>());
+  }
+
+  Set<Listing> tables() {
+    return byTable.keySet();
+  }
+
+  Stream<T> values() {
+    return byTable.values().stream().flatMap(values -> values.values().stream());
+  }
+
+  /** The first table that lists the file decides. */
+  Optional<Found<T>> find(ArchivePath file, DestinationSplit split) {
+    return tables().stream()
+        .filter(table -> !files.repeatInSplits() || table.split().orElse(split) == split)
+        .flatMap(table -> table.namesOf(file).stream().map(of(table)::get).filter(Objects::nonNull).map(value -> new Found<>(table, value)))
+        .findFirst();
+  }
+}

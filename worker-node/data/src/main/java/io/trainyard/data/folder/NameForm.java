@@ -1,0 +1,66 @@
+package io.trainyard.data.folder;
+
+import java.net.URLDecoder;
+import io.trainyard.data.archive.ArchivePath;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
+
+/** How the cells of a table name files. The earlier forms tell more files apart. */
+enum NameForm {
+  /** With some of its folders, or without any. */
+  AS_WRITTEN,
+  /** Behind the folders of another computer, or in an address. */
+  FOLDER_AND_NAME,
+  NAME,
+  /** Label Studio puts a code before the name of an upload, and replaces blanks and brackets. */
+  UPLOADED;
+
+  private static final Pattern CODE = Pattern.compile("^\\p{XDigit}{8}-");
+  private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\d.-]");
+  private static final Pattern BARE_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
+
+  /** Whether the forms can differ for this cell. */
+  static boolean mayHavePath(String cell) {
+    return cell.contains("/") || cell.contains("\\") || CODE.matcher(cell).find();
+  }
+
+  /** What {@link #ofFile} gives for the file that a cell means. */
+  String ofCell(String cell, FileKind kind) {
+    String written = this == AS_WRITTEN ? cell.strip() : withoutAddress(cell.strip());
+    String path = Normalizer.normalize(written.replace('\\', '/'), Normalizer.Form.NFC);
+    String stem = kind.stem(path.startsWith("./") ? path.substring(2) : path);
+    int name = stem.lastIndexOf('/') + 1;
+    return switch (this) {
+      case AS_WRITTEN -> stem;
+      case FOLDER_AND_NAME -> stem.substring(stem.lastIndexOf('/', name - 2) + 1);
+      case NAME -> stem.substring(name);
+      case UPLOADED -> plain(CODE.matcher(stem.substring(name)).replaceFirst(""));
+    };
+  }
+
+  /** The longest first. */
+  List<String> ofFile(ArchivePath file, FileKind kind) {
+    String stem = kind.stem(file.file());
+    List<String> folders = file.folders();
+    return this == UPLOADED
+        ? List.of(plain(stem))
+        : IntStream.rangeClosed(0, folders.size())
+            .mapToObj(from -> new ArchivePath(folders.subList(from, folders.size()), stem).whole())
+            .toList();
+  }
+
+  /** Its local files have their path after "?d="; other queries are signatures. */
+  private static String withoutAddress(String cell) {
+    String path = cell.replaceFirst("^.*\\?d=", "").replaceFirst("\\?.*", "");
+    String escaped = BARE_PERCENT.matcher(path).replaceAll("%25").replace("+", "%2B");
+    return URLDecoder.decode(escaped, StandardCharsets.UTF_8);
+  }
+
+  /** The mark keeps it apart from the names of the other forms. */
+  private static String plain(String name) {
+    return "?" + SIGNS.matcher(name).replaceAll("");
+  }
+}

@@ -1,0 +1,149 @@
+package io.trainyard.data.table;
+
+import io.trainyard.data.tags.FlagColumns;
+import io.trainyard.data.table.leak.RepeatedIds;
+import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.tags.TagCells;
+import io.trainyard.data.tags.TagSurvey;
+import java.util.ArrayList;
+import java.io.Closeable;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.io.IOException;
+import io.trainyard.contract.dataset.ImportNote;
+import java.util.stream.IntStream;
+import io.trainyard.contract.codec.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import io.trainyard.contract.dataset.TagLabel;
+import java.util.function.ToLongFunction;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.codec.Words;
+
+/**
+ * A table with all tags of an item in one cell. Tables with a column or a row for each tag are
+ * written again in that form. Closing deletes what was written. Not thread-safe.
+ */
+final class TagTable implements Closeable {
+  /** The column that gets the tags of flags. */
+  private static final String ADDED = "tags";
+
+  private final List<TagSurvey> columns;
+  private final Path folder;
+  private final TagLabel label;
+  private final boolean joinsRows;
+  private final List<ProfiledTable> written = new ArrayList<>();
+  private final List<DataWarning> notes = new ArrayList<>();
+
+  /** Throws INVALID_DATASET unless it is clear where the tags are. */
+  TagTable(ProfiledTable table, UploadOptions options, Path folder) {
+    this.columns = TagColumn.find(table, options, ADDED);
+    this.folder = folder;
+    String added = ADDED;
+    while (table.layout().find(List.of(added))[0] >= 0) {
+      added += "_";
+    }
+    TagSurvey first = columns.get(0);
+    this.label = columns.size() > 1 ? new TagLabel(added, TagLabel.JOINER) : first.label();
+    this.joinsRows = columns.size() == 1 && table.layout().header() && !first.hasLists();
+    (columns.size() > 1 ? Optional.of(FlagColumns.note(columns)) : first.note()).ifPresent(notes::add);
+  }
+
+  TagLabel label() {
+    return label;
+  }
+
+  List<DataWarning> notes() {
+    return notes;
+  }
+
+  /** Names the label. Flags stay in the table, so that the other columns keep their numbers. */
+  UploadOptions applyTo(UploadOptions options) {
+    Map<String, String> fields = options.fields();
+    fields.put("label", label.column());
+    if (columns.size() > 1) {
+      Map<String, ColumnUse> uses = new TreeMap<>(options.columnUses());
+      columns.forEach(flag -> uses.put(flag.column(), ColumnUse.LEFT_OUT));
+      fields.put("columnUses", Json.text(uses));
+    }
+    return UploadOptions.of(fields);
+  }
+
+  /** For the training table, and for that of the test. */
+  ProfiledTable plain(ProfiledTable given) throws IOException {
+    ProfiledTable table = given.withUnlabelledRows();
+    List<String> names = table.layout().names();
+    int column = table.layout().find(List.of(columns.get(0).column()))[0];
+    if (column >= 0 && columns.size() > 1) {
+      Function<List<String>, String> tags = FlagColumns.reader(columns, names);
+      return rewritten(table, with(table.header(), names.size(), label.column()), row -> with(row, names.size(), tags.apply(row)));
+    }
+    return column >= 0 && joinsRows ? withRowsJoined(table, column) : table;
+  }
+
+  /** A database gives a row for each tag, whose other cells are those of the item. */
+  private ProfiledTable withRowsJoined(ProfiledTable table, int column) throws IOException {
+    ToLongFunction<List<String>> item = itemOf(table, column);
+    Map<Long, String> tags = new HashMap<>();
+    boolean[] several = {false};
+    table.forEach(
+        row -> {
+          String own = String.join(TagLabel.JOINER, TagCells.parse(row.get(column), label.separator())).intern();
+          String all = tags.merge(item.applyAsLong(row), own, TagCells::union);
+          several[0] |= !all.equals(own);
+        });
+    if (!several[0]) {
+      return table;
+    }
+    notes.add(DataWarning.of(ImportNote.TAGS_IN_ROWS, Map.of("tagSeparator", TagLabel.JOINER), Words.printable(label.column()), table.profiles().get(column).cells(), tags.size()));
+    return rewritten(
+        table,
+        table.header(),
+        row -> Optional.ofNullable(tags.remove(item.applyAsLong(row))).map(all -> with(row, column, all)).orElse(List.of()));
+  }
+
+  /** A hash of a row without its tag, the id of that tag, and a counter of the rows. */
+  private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column) {
+    List<String> names = table.header();
+    String ofTag = "(?i)|(" + Pattern.quote(names.get(column).replaceFirst("(?i)[ _]?name$|s$", "")) + ")[ _]?id";
+    int[] own = IntStream.range(0, names.size()).filter(at -> at != column && !names.get(at).matches(ofTag)).toArray();
+    return row -> IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
+  }
+
+  /** An empty row is left out. */
+  private ProfiledTable rewritten(ProfiledTable table, List<String> names, UnaryOperator<List<String>> change) throws IOException {
+    ProfiledTable other =
+        table.rewritten(
+            folder,
+            out -> {
+              out.add(names);
+              table.forEach(
+                  row -> {
+                    List<String> changed = change.apply(row);
+                    if (!changed.isEmpty()) {
+                      out.add(changed);
+                    }
+                  });
+            });
+    written.add(other);
+    return other.withUnlabelledRows();
+  }
+
+  private static List<String> with(List<String> row, int column, String cell) {
+    return IntStream.range(0, Math.max(row.size(), column + 1)).mapToObj(at -> at == column ? cell : row.get(at)).toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ProfiledTable table : written) {
+      table.close();
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.trainyard.data.tags;
+
+import io.trainyard.data.table.cell.YesNoCells;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import io.trainyard.contract.dataset.DataWarning;
+import java.util.function.Function;
+import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.contract.dataset.ImportNote;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.codec.Words;
+
+/** Columns that each say whether an item has one label, which is the name of the column. */
+public final class FlagColumns {
+  private static final Pattern SET = Pattern.compile("1[.,]0*|[xX✓✔]");
+  private static final Pattern UNSET = Pattern.compile("0[.,]0*|-?");
+
+  private FlagColumns() {}
+
+  /** The longest run of such columns, or the last of several; empty if it has no two labels. */
+  public static List<TagSurvey> among(List<TagSurvey> columns) {
+    List<TagSurvey> best = List.of();
+    int from = 0;
+    for (int at = 0; at < columns.size(); at++) {
+      Collection<String> cells = columns.get(at).cells();
+      if (!cells.stream().allMatch(FlagColumns::isFlag) || cells.stream().allMatch(FlagColumns::isSet)) {
+        from = at + 1;
+      } else if (at + 1 - from >= best.size()) {
+        best = columns.subList(from, at + 1);
+      }
+    }
+    long used = best.stream().filter(one -> one.cells().stream().anyMatch(FlagColumns::isSet)).count();
+    return used > 1 ? best : List.of();
+  }
+
+  /** The columns that a label such as "late,broken" names; empty unless it names several flags. */
+  public static List<TagSurvey> named(String label, List<TagSurvey> columns) {
+    List<String> names = List.of(label.split(",", -1));
+    List<TagSurvey> found =
+        columns.stream()
+            .filter(one -> names.stream().map(String::strip).anyMatch(one.column()::equalsIgnoreCase))
+            .filter(one -> one.cells().stream().allMatch(FlagColumns::isFlag))
+            .toList();
+    return found.size() == names.size() && found.size() > 1 ? found : List.of();
+  }
+
+  /** Joins the labels of a row whose columns have these names. */
+  public static Function<List<String>, String> reader(List<TagSurvey> flags, List<String> names) {
+    int[] places = flags.stream().mapToInt(one -> names.indexOf(one.column())).toArray();
+    return row ->
+        IntStream.of(places)
+            .filter(at -> at >= 0 && isSet(row.get(at)))
+            .mapToObj(names::get)
+            .collect(Collectors.joining(TagLabel.JOINER));
+  }
+
+  public static DataWarning note(List<TagSurvey> flags) {
+    List<String> names = flags.stream().map(TagSurvey::column).toList();
+    return DataWarning.of(ImportNote.LABELS_IN_COLUMNS, Map.of(), Words.some(names, 20));
+  }
+
+  static boolean isFlag(String cell) {
+    String text = cell.strip();
+    return isSet(text) || YesNoCells.parse(text) == 0 || UNSET.matcher(text).matches() || GapWords.isCertain(text);
+  }
+
+  static boolean isSet(String cell) {
+    return YesNoCells.parse(cell.strip()) == 1 || SET.matcher(cell.strip()).matches();
+  }
+}
