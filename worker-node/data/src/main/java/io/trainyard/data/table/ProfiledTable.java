@@ -95,9 +95,9 @@ public record ProfiledTable(
         .toList();
   }
 
-  /** For tags: beside an empty cell, a text at the end of the file is a row and no footnote. */
-  ProfiledTable withUnlabelledRows() throws IOException {
-    return layout.width() == 2 && skippedBelowHeader() > 0
+  /** For tags in so many columns: beside their empty cells, a text is a row and no footnote. */
+  ProfiledTable withUnlabelledRows(int ofTags) throws IOException {
+    return layout.width() - ofTags <= 1 && skippedBelowHeader() > 0
         ? profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES)
         : this;
   }

@@ -46,10 +46,7 @@ final class TagTable implements Closeable {
   TagTable(ProfiledTable table, UploadOptions options, Path folder) {
     this.columns = TagColumn.find(table, options, ADDED);
     this.folder = folder;
-    String added = ADDED;
-    while (table.layout().find(List.of(added))[0] >= 0) {
-      added += "_";
-    }
+    String added = table.layout().find(List.of(ADDED))[0] < 0 ? ADDED : "all " + ADDED + " joined";
     TagSurvey first = columns.get(0);
     this.label = columns.size() > 1 ? new TagLabel(added, TagLabel.JOINER) : first.label();
     this.joinsRows = columns.size() == 1 && table.layout().header() && !first.hasLists();
@@ -78,7 +75,7 @@ final class TagTable implements Closeable {
 
   /** For the training table, and for that of the test. */
   ProfiledTable plain(ProfiledTable given) throws IOException {
-    ProfiledTable table = given.withUnlabelledRows();
+    ProfiledTable table = given.withUnlabelledRows(Math.max(columns.size(), (int) given.header().stream().filter(name -> isAbout(name, columns.get(0).column())).count()));
     List<String> names = table.layout().names();
     int column = table.layout().find(List.of(columns.get(0).column()))[0];
     if (column >= 0 && columns.size() > 1) {
@@ -112,9 +109,14 @@ final class TagTable implements Closeable {
   /** A hash of a row without its tag, the id of that tag, and a counter of the rows. */
   private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column) {
     List<String> names = table.header();
-    String ofTag = "(?i)|(" + Pattern.quote(names.get(column).replaceFirst("(?i)[ _]?name$|s$", "")) + ")[ _]?id";
-    int[] own = IntStream.range(0, names.size()).filter(at -> at != column && !names.get(at).matches(ofTag)).toArray();
+    int[] own = IntStream.range(0, names.size()).filter(at -> !isAbout(names.get(at), names.get(column))).toArray();
     return row -> IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
+  }
+
+  /** Whether a column is that of the tags, has their ids, or has no name and so counts the rows. */
+  private static boolean isAbout(String name, String tags) {
+    String stem = Pattern.quote(tags.replaceFirst("(?i)[ _]?name$|s$", ""));
+    return name.equals(tags) || name.matches("(?i)|" + stem + "[ _]?id");
   }
 
   /** An empty row is left out. */
@@ -133,7 +135,7 @@ final class TagTable implements Closeable {
                   });
             });
     written.add(other);
-    return other.withUnlabelledRows();
+    return other.withUnlabelledRows(names.size());
   }
 
   private static List<String> with(List<String> row, int column, String cell) {

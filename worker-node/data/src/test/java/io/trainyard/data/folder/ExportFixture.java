@@ -1,7 +1,29 @@
 package io.trainyard.data.folder;
 
+import java.io.ByteArrayOutputStream;
+import java.util.stream.Collectors;
+import io.trainyard.data.DataKinds;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.data.staging.DatasetFile;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.trainyard.data.staging.ParsedDataset;
+import java.nio.file.Path;
+import io.trainyard.contract.internal.sound.PlainWav;
+import java.util.Random;
+import io.trainyard.data.staging.StagingLimits;
+import java.util.stream.Stream;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.contract.dataset.UploadOptions;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import javax.imageio.ImageIO;
 import java.awt.image.BufferedImage;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,5 +1,14 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.dataset.ClassCount;
+import java.util.stream.Collectors;
+import java.io.IOException;
+import java.util.List;
+import io.trainyard.data.staging.ParsedDataset;
+import java.util.Random;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.dataset.TagLabel;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.CsvSource;

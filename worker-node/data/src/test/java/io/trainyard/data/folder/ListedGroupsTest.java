@@ -1,5 +1,11 @@
 package io.trainyard.data.folder;
 
+import java.io.IOException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.item.SplitAssignment;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +44,7 @@ class ListedGroupsTest extends ExportFixture {
 
     assertThat(staysTogether(read())).isFalse();
     assertThat(staysTogether(read("group=WIDTH"))).isTrue();
-    assertThatThrownBy(() -> read("group=height")).hasMessageContaining("have the column “height”");
+    assertThatThrownBy(() -> read("group=height")).hasMessageContaining("have the column \"height\"");
     assertThatThrownBy(() -> read("group=file", "split=time")).hasMessageContaining("Only a table");
   }
 

@@ -1,5 +1,14 @@
 package io.trainyard.data.folder;
 
+import java.util.ArrayList;
+import io.trainyard.data.DataKinds;
+import java.io.IOException;
+import io.trainyard.data.kind.ItemSink;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.trainyard.data.staging.ParsedDataset;
+import org.junit.jupiter.api.Test;
+import io.trainyard.contract.error.TrainyardException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.CsvSource;

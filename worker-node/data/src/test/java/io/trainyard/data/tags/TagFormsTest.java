@@ -1,5 +1,27 @@
 package io.trainyard.data.tags;
 
+import java.util.stream.Collectors;
+import io.trainyard.data.DataKinds;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.data.staging.DatasetFile;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.trainyard.data.staging.ParsedDataset;
+import java.nio.file.Path;
+import java.util.Random;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.staging.StagingLimits;
+import java.util.stream.Stream;
+import io.trainyard.contract.dataset.TagLabel;
+import org.junit.jupiter.api.Test;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.contract.dataset.UploadOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,6 @@
 package io.trainyard.engine.trees;
 
+import java.util.stream.IntStream;
 import io.trainyard.data.item.SeedMixer;
 import java.util.Arrays;
 
@@ -8,15 +9,17 @@ import java.util.Arrays;
  * rows. A tree could otherwise split off only one value at a time.
  */
 final class CategoryMeans {
-  /** A value counts as if it also had so many average rows. */
-  private static final float SMOOTHING = 3;
+  /** A value counts as if it also had at most so many average rows. */
+  private static final float MOST_SMOOTHING = 3;
 
+  private static final float LEAST_SMOOTHING = 0.1f;
   private static final int PARTS = 5;
 
   private final int first;
   private final int[] valueOf;
   private final double[][] sums;
   private final int[][] counts;
+  private final double smoothing;
 
   /**
    * @param first the input of the first value
@@ -35,11 +38,27 @@ final class CategoryMeans {
         counts[valueOf[row]][partOf(row)]++;
       }
     }
+    this.smoothing = smoothing(Arrays.stream(wanted).map(one -> one - mean).toArray());
+  }
+
+  /**
+   * Empirical Bayes (Micci-Barreca, 2001): the variance within values over that between them. Where
+   * a store decides the label, two of its rows tell more than the mean of all.
+   */
+  private double smoothing(double[] deviations) {
+    double all = Arrays.stream(deviations).map(one -> one * one).average().orElseThrow();
+    double unexplained =
+        IntStream.range(0, valueOf.length)
+            .mapToDouble(row -> deviations[row] - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), LEAST_SMOOTHING)))
+            .map(error -> error * error)
+            .average()
+            .orElseThrow();
+    return unexplained >= all ? MOST_SMOOTHING : Math.max(LEAST_SMOOTHING, Math.min(MOST_SMOOTHING, unexplained / (all - unexplained)));
   }
 
   /** Without the row's own part of the rows, or its label would be among its inputs. */
   float ofRow(int row) {
-    return valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row));
+    return valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), smoothing);
   }
 
   /** The numbers for new rows, as {@link Trees} has them. */
@@ -48,19 +67,19 @@ final class CategoryMeans {
     numbers[0] = first;
     numbers[1] = sums.length;
     for (int value = 0; value < sums.length; value++) {
-      numbers[2 + value] = mean(value, -1);
+      numbers[2 + value] = mean(value, -1, smoothing);
     }
     return numbers;
   }
 
-  private float mean(int value, int withoutPart) {
+  private float mean(int value, int withoutPart, double prior) {
     double sum = 0;
     int count = 0;
     for (int part = 0; part < PARTS; part++) {
       sum += part == withoutPart ? 0 : sums[value][part];
       count += part == withoutPart ? 0 : counts[value][part];
     }
-    return (float) (sum / (count + SMOOTHING));
+    return (float) (sum / (count + prior));
   }
 
   private static int partOf(int row) {

@@ -1,5 +1,13 @@
 package io.trainyard.engine.targets;
 
+import java.util.ArrayList;
+import io.trainyard.contract.score.Estimate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import io.trainyard.contract.score.RareClass;
+import io.trainyard.data.item.Split;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +46,7 @@ class RareClassesTest {
     double threshold = Objects.requireNonNull(found.threshold());
     assertThat(threshold).isBetween(near - 0.01, near + 0.01);
     assertThat(estimate.beatsBaseline()).isTrue();
-    assertThat(estimate.sentence()).matches("With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of “" + name + "”; 1 in \\d alarms is true.*");
+    assertThat(estimate.sentence()).matches("With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \"" + name + "\"; 1 in \\d alarms is true.*");
     assertThat(Objects.requireNonNull(JUDGE.curve(answers)).nearest(threshold).recall()).isEqualTo(found.recall());
     assertThat(JUDGE.rareLabelMissed(answers, estimate).orElseThrow().remedy().command("r")).contains("trainyard model threshold r " + threshold);
   }
@@ -54,7 +62,7 @@ class RareClassesTest {
 
   @Test
   void aModelThatFindsTheClassNeedsNoThreshold() {
-    assertThat(estimate(answers(1, -9, 6)).sentence()).matches("Finds about [6-9] of 10 cases of “b”; [6-9] in 10 alarms are true.*");
+    assertThat(estimate(answers(1, -9, 6)).sentence()).matches("Finds about [6-9] of 10 cases of \"b\"; [6-9] in 10 alarms are true.*");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -71,7 +72,10 @@ final class UploadParser {
       throws IOException {
     StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
     if (content instanceof Content.Idx idx) {
-      Upload.refuseTableSplits(options);
+      String group = LabelChoice.of(options).group();
+      if (group != null && !group.equals(UploadOptions.NO_GROUP)) {
+        throw DatasetErrors.invalidOption("group", "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
+      }
       if (options.series().wantsSeries()) {
         throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");
       }

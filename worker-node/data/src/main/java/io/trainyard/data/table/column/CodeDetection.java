@@ -12,7 +12,7 @@ public final class CodeDetection {
   private static final Pattern STANDING =
       Pattern.compile(
           "(.* )?((zip|post|postal|pin) ?code|zip|plz|postleitzahl|fips|sku"
-              + "|(store|shop|branch|product) (id|no|nr|code))");
+              + "|(store|shop|branch|product) (id|no|nr|nbr|code))|store|shop|branch|filiale");
 
   private static final Pattern CODE_NAME =
       Pattern.compile(STANDING + "|(.* )?(code|codigo)|.+ (id|no|nr)");
@@ -64,13 +64,17 @@ public final class CodeDetection {
     return all;
   }
 
-  /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
-  private static boolean isCategory(TableColumn column) {
+  /** Whether a column of any name has whole numbers that repeat as codes do. */
+  public static boolean mayHaveCodes(TableColumn column) {
     return column.use() == ColumnUse.NUMBER
-        && hasNumericCodes(column)
         && column.range().isWhole()
         && !column.profile().hasUnit()
         && column.profile().texts().size() > 2
         && UninformativeColumns.reason(column.asCategory(), true, true) == null;
+  }
+
+  /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
+  private static boolean isCategory(TableColumn column) {
+    return column.use() == ColumnUse.NUMBER && hasNumericCodes(column) && mayHaveCodes(column);
   }
 }

@@ -71,7 +71,7 @@ public record TableColumn(
         : this;
   }
 
-  TableColumn asCategory() {
+  public TableColumn asCategory() {
     return new TableColumn(index, name, ColumnUse.CATEGORY, null, null, List.of(), profile);
   }
 

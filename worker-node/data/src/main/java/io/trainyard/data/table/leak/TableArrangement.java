@@ -50,7 +50,8 @@ public final class TableArrangement {
     this.byTime = table.options().split() == SplitKind.TIME;
     boolean compared = isCompared(table.rowCount());
     this.group = compared ? GroupColumn.of(table) : GroupColumn.NONE;
-    this.columns = group.leftOutOf(table);
+    // Within groups, any number that is the same for a whole group would look like a code.
+    this.columns = group.column() == null ? UnnamedCodes.asCategories(table, warnings) : group.leftOutOf(table);
     boolean open = compared && !withTest && table.options().split() == null;
     Optional<TimeColumn> time = byTime || open ? TimeColumn.of(table) : Optional.empty();
     this.recorder =
