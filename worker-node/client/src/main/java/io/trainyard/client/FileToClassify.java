@@ -1,6 +1,5 @@
 package io.trainyard.client;
 
-import java.util.Optional;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A file with something to classify. Tables are recognised like those of datasets. */
@@ -54,13 +54,18 @@ public record FileToClassify(Path path, Kind kind) {
   public static Optional<Path> folderWithTable(List<Path> given) {
     return given.stream()
         .filter(path -> given.size() == 1 && Files.isDirectory(path))
-        .filter(folder -> filesIn(folder).stream().anyMatch(file -> file.toString().matches("(?i).*\\.(csv|tsv|xlsx|jsonl)")))
+        .filter(
+            folder ->
+                filesIn(folder).stream()
+                    .anyMatch(file -> file.toString().matches("(?i).*\\.(csv|tsv|xlsx|jsonl)")))
         .findFirst();
   }
 
   /** Whether a failure is that refusal, after which the files can be sent one by one. */
   public static boolean listsNone(Exception failure) {
-    return failure instanceof TrainyardException refusal && (refusal.code() == ErrorCode.INVALID_ITEM || refusal.code() == ErrorCode.INVALID_DATASET);
+    return failure instanceof TrainyardException refusal
+        && (refusal.code() == ErrorCode.INVALID_ITEM
+            || refusal.code() == ErrorCode.INVALID_DATASET);
   }
 
   /** Whether it is a folder of Parquet files, which are one table. Blocking. */

@@ -55,7 +55,8 @@ public final class DataKinds {
 
   private static ParsedDataset readWithoutSounds(Upload upload) throws IOException {
     DataReader reader = readerOf(upload, READERS.subList(1, READERS.size()));
-    return (reader instanceof TextArchiveReader ? new TextArchiveReader(true) : reader).read(upload);
+    return (reader instanceof TextArchiveReader ? new TextArchiveReader(true) : reader)
+        .read(upload);
   }
 
   static DataReader readerOf(Upload upload) throws IOException {

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import java.util.function.Consumer;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -10,7 +9,6 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
-import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
@@ -20,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;

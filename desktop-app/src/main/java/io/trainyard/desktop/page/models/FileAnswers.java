@@ -55,7 +55,12 @@ final class FileAnswers {
     node.getChildren().setAll(tableCard.node());
     recognising =
         context.start(
-            BackgroundTask.unlisted(model.name(), progress -> new Given(details.items().recognise(given), FileToClassify.folderWithTable(given)))
+            BackgroundTask.unlisted(
+                    model.name(),
+                    progress ->
+                        new Given(
+                            details.items().recognise(given),
+                            FileToClassify.folderWithTable(given)))
                 .onSuccess((Given found) -> answer(model, details, found))
                 .onFailure(this::showFailure));
   }

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.ClassFigures;
-import java.math.BigDecimal;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.contract.score.ThresholdCurve.Point;
 import io.trainyard.desktop.chart.ItemAxis;
@@ -12,6 +11,7 @@ import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ final class ThresholdView extends HBox {
   private final ResultViewModel viewModel;
   private final PlainChart roc;
   private final PlainChart precision;
-  
+
   /** Counts the points of the curve, which are dense where the probabilities are. */
   private final Slider slider = new Slider();
 
@@ -58,7 +58,8 @@ final class ThresholdView extends HBox {
     this.precision = PlainChart.ofCurve(theme);
     this.store =
         Buttons.of(
-            texts.get("result.threshold.store"), () -> viewModel.storeThreshold(point().threshold()));
+            texts.get("result.threshold.store"),
+            () -> viewModel.storeThreshold(point().threshold()));
     build();
     slider.valueProperty().addListener((o, before, now) -> update());
     viewModel.threshold().addListener((o, before, now) -> showStored());
@@ -85,14 +86,19 @@ final class ThresholdView extends HBox {
   void show(ThresholdCurve next, List<ClassFigures> figures) {
     curve = null;
     classes = figures;
-    points = next.points().stream().filter(one -> one.threshold() >= LEAST && one.threshold() <= 1 - LEAST).toList();
+    points =
+        next.points().stream()
+            .filter(one -> one.threshold() >= LEAST && one.threshold() <= 1 - LEAST)
+            .toList();
     slider.setMax(points.size() - 1);
     curve = points.isEmpty() ? null : next;
     showStored();
   }
 
   private void showStored() {
-    slider.setValue((double) points.stream().filter(one -> one.threshold() < viewModel.threshold().get()).count());
+    slider.setValue(
+        (double)
+            points.stream().filter(one -> one.threshold() < viewModel.threshold().get()).count());
     update();
   }
 
@@ -103,7 +109,8 @@ final class ThresholdView extends HBox {
   /** With the digits that the threshold has, such as 4.5 %. */
   private String percent(double threshold) {
     int decimals = BigDecimal.valueOf(threshold).movePointRight(2).stripTrailingZeros().scale();
-    return texts.get("format.percent", texts.formats().fixed(100 * threshold, Math.max(0, decimals)));
+    return texts.get(
+        "format.percent", texts.formats().fixed(100 * threshold, Math.max(0, decimals)));
   }
 
   private void update() {
@@ -121,9 +128,10 @@ final class ThresholdView extends HBox {
             shown.positive(),
             formats.percent(at.recall()),
             at.givesPositive() ? formats.percent(at.precision()) : LocalFormats.NONE,
-            ScoreTexts.usual(texts).value(at.accuracy()), at.found(classes), at.falseAlarms(classes)));
-    stored.setText(
-        texts.get("result.threshold.stored", percent(viewModel.threshold().get())));
+            ScoreTexts.usual(texts).value(at.accuracy()),
+            at.found(classes),
+            at.falseAlarms(classes)));
+    stored.setText(texts.get("result.threshold.stored", percent(viewModel.threshold().get())));
     store.setDisable(viewModel.busy().get() || at.threshold() == viewModel.threshold().get());
     draw(shown, at);
   }

@@ -166,13 +166,28 @@ class ResultViewTest {
     press("Threshold");
     assertThat(view.lookup("#store-threshold").isDisabled()).isTrue();
 
-    act(() -> ((Slider) view.lookup("#threshold")).setValue(30));
-    assertThat(texts()).anyMatch(text -> text.startsWith("Finds 90 % of “yes”, and 60 %"));
+    act(() -> ((Slider) view.lookup("#threshold")).setValue(0));
+    assertThat(texts())
+        .anyMatch(text -> text.startsWith("Finds 54 of “yes” (90 %), with 25 false alarms"));
     assertThat(content().dots()).containsExactly(new Point2D(0.25, 0.9));
     press("Store threshold");
 
     assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
     assertThat(texts()).contains("stored: 30 %");
+  }
+
+  @Test
+  void oneClickTakesTheProposedThreshold() throws Exception {
+    master.on(MODEL + "/threshold", model(0.3));
+    show(
+        Language.ENGLISH,
+        assessment(GOOD),
+        FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9));
+
+    press("Use the threshold");
+
+    assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
+    assertThat(texts()).contains("stored: 30\u00a0%").doesNotContain("Use the threshold");
   }
 
   @Test
@@ -304,7 +319,8 @@ class ResultViewTest {
 
   private void show(Language language, Assessment assessment, Finding... findings)
       throws Exception {
-    master.on(MODEL + "/assessment", assessment).on(MODEL, model(null));
+    List<Finding> all = Stream.concat(assessment.findings().stream(), Stream.of(findings)).toList();
+    master.on(MODEL + "/assessment", assessment.withFindings(all)).on(MODEL, model(null));
     open(language, run(assessment.estimate(), List.of(findings)));
   }
 

@@ -30,7 +30,10 @@ final class DatasetParsingOptions {
       descriptionKey = "dataset-parsing-options.predict")
   private @Nullable String predict;
 
-  @Option(names = "--tag-separator", paramLabel = "TEXT", descriptionKey = "dataset-parsing-options.tag-separator")
+  @Option(
+      names = "--tag-separator",
+      paramLabel = "TEXT",
+      descriptionKey = "dataset-parsing-options.tag-separator")
   private @Nullable String tagSeparator;
 
   @Option(names = "--merge-classes", descriptionKey = "dataset-parsing-options.merge-classes")

@@ -1,8 +1,5 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.contract.score.Estimate;
-import java.text.DecimalFormatSymbols;
-import java.text.DecimalFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
@@ -16,7 +13,10 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ThresholdCurve;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -92,20 +92,25 @@ public final class ModelThresholdCommand extends ClusterCommand {
   /** Has the stored and the proposed threshold, too, and more where a rare class needs them. */
   private static Table choices(Assessment assessment, ThresholdCurve curve, double stored) {
     Estimate estimate = assessment.estimate();
-    Double proposed = estimate == null || estimate.rare() == null ? null : estimate.rare().threshold();
+    Double proposed =
+        estimate == null || estimate.rare() == null ? null : estimate.rare().threshold();
     DoubleStream near =
         proposed == null
             ? DoubleStream.empty()
-            : DoubleStream.of(0.5, 1, 2).map(times -> proposed < 0.5 ? times * proposed : 1 - times * (1 - proposed));
-    Table table = new Table(">THRESHOLD", ">PRECISION", ">RECALL", ">ACCURACY", ">FOUND", ">FALSE ALARMS");
-    DoubleStream.concat(near, DoubleStream.of(0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, stored))
+            : DoubleStream.of(0.5, 1, 2)
+                .map(times -> proposed < 0.5 ? times * proposed : 1 - times * (1 - proposed));
+    Table table =
+        new Table(">THRESHOLD", ">PRECISION", ">RECALL", ">ACCURACY", ">FOUND", ">FALSE ALARMS");
+    DoubleStream.concat(
+            near, DoubleStream.of(0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, stored))
         .sorted()
         .mapToObj(curve::nearest)
         .distinct()
         .forEach(
             point ->
                 table.row(
-                    new DecimalFormat("0.00####", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(point.threshold()),
+                    new DecimalFormat("0.00####", DecimalFormatSymbols.getInstance(Locale.ROOT))
+                        .format(point.threshold()),
                     point.givesPositive() ? Words.percent(point.precision(), 1) : "-",
                     Words.percent(point.recall(), 1),
                     Words.percent(point.accuracy(), 1),

@@ -1,6 +1,5 @@
 package io.trainyard.cli.predict;
 
-import java.util.OptionalInt;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.EnumNames;
 import io.trainyard.cli.JsonLinesCommand;
@@ -18,6 +17,7 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -99,7 +99,8 @@ public final class PredictCommand extends JsonLinesCommand {
     ModelsClient models = strict ? asked.strict() : asked;
     ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
     TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
-    OptionalInt listed = mayBeListed(given) ? tables.listed(files, top, output) : OptionalInt.empty();
+    OptionalInt listed =
+        mayBeListed(given) ? tables.listed(files, top, output) : OptionalInt.empty();
     if (listed.isPresent()) {
       return listed.getAsInt() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
     }
@@ -123,7 +124,11 @@ public final class PredictCommand extends JsonLinesCommand {
 
   /** Only single files have lines of JSON with their paths, and these options. */
   private boolean mayBeListed(List<FileToClassify> given) {
-    return !json && texts.isEmpty() && invert == Invert.AUTO && fit == Fit.AUTO && given.stream().allMatch(file -> file.kind() == Kind.PICTURE);
+    return !json
+        && texts.isEmpty()
+        && invert == Invert.AUTO
+        && fit == Fit.AUTO
+        && given.stream().allMatch(file -> file.kind() == Kind.PICTURE);
   }
 
   private PredictionView view() {

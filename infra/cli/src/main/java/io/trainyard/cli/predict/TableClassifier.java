@@ -1,11 +1,10 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.client.FileToClassify;
-import java.util.OptionalInt;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.FileToClassify;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Preparation;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,12 @@ record TableClassifier(
   /** The same for a folder of files with a table that lists them; empty if there is none. */
   OptionalInt listed(List<Path> given, int top, @Nullable Path output) {
     try {
-      return FileToClassify.folderWithTable(given).stream().mapToInt(folder -> new TableClassifier(models, run, commandOutput, json, true).classify(folder, top, output)).findFirst();
+      return FileToClassify.folderWithTable(given).stream()
+          .mapToInt(
+              folder ->
+                  new TableClassifier(models, run, commandOutput, json, true)
+                      .classify(folder, top, output))
+          .findFirst();
     } catch (TrainyardException e) {
       if (!FileToClassify.listsNone(e)) {
         throw e;

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param predict whether the label is classes, a number or tags
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period
- * @param group of a table, also one beside files: the column, by name or by number from 1, whose equal cells keep rows in
- *     one split; {@value #NO_GROUP} if no column does
+ * @param group of a table, also one beside files: the column, by name or by number from 1, whose
+ *     equal cells keep rows in one split; {@value #NO_GROUP} if no column does
  * @param split without it, equal items and groups are drawn at random as a whole
  * @param series for recordings and forecasts
  * @param tagSeparator what stands between the tags of a cell
@@ -132,8 +132,43 @@ public record UploadOptions(
   }
 
   /** Creates options that leave it to the master what separates tags. */
-  public UploadOptions(@Nullable String label, @Nullable Boolean header, @Nullable String delimiter, @Nullable Integer rows, @Nullable Integer columns, boolean grey, @Nullable Double testShare, long seed, @Nullable Boolean decimalComma, @Nullable Boolean dayFirst, Map<String, ColumnUse> columnUses, List<String> textColumns, @Nullable LabelKind predict, @Nullable Boolean mergeClasses, @Nullable String group, @Nullable SplitKind split, SeriesOptions series) {
-    this(label, header, delimiter, rows, columns, grey, testShare, seed, decimalComma, dayFirst, columnUses, textColumns, predict, mergeClasses, group, split, series, null);
+  public UploadOptions(
+      @Nullable String label,
+      @Nullable Boolean header,
+      @Nullable String delimiter,
+      @Nullable Integer rows,
+      @Nullable Integer columns,
+      boolean grey,
+      @Nullable Double testShare,
+      long seed,
+      @Nullable Boolean decimalComma,
+      @Nullable Boolean dayFirst,
+      Map<String, ColumnUse> columnUses,
+      List<String> textColumns,
+      @Nullable LabelKind predict,
+      @Nullable Boolean mergeClasses,
+      @Nullable String group,
+      @Nullable SplitKind split,
+      SeriesOptions series) {
+    this(
+        label,
+        header,
+        delimiter,
+        rows,
+        columns,
+        grey,
+        testShare,
+        seed,
+        decimalComma,
+        dayFirst,
+        columnUses,
+        textColumns,
+        predict,
+        mergeClasses,
+        group,
+        split,
+        series,
+        null);
   }
 
   /** Creates options that leave it to the master which columns are texts. */

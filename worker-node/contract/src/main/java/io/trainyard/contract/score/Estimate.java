@@ -54,7 +54,18 @@ public record Estimate(
   }
 
   /** An estimate that says nothing about a rare class. */
-  public Estimate(String metric, double value, double low, double high, double baseline, long items, @Nullable Double rmse, @Nullable Double r2, @Nullable ForecastSpan span, @Nullable TagRates tags, @Nullable ChangedScore changed) {
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2,
+      @Nullable ForecastSpan span,
+      @Nullable TagRates tags,
+      @Nullable ChangedScore changed) {
     this(metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, null);
   }
 
@@ -105,7 +116,8 @@ public record Estimate(
   }
 
   public Estimate withRare(@Nullable RareClass found) {
-    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, found);
+    return new Estimate(
+        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, found);
   }
 
   /** Promises only what the cautious estimate does, and keeps this score as the changed one. */
@@ -226,7 +238,8 @@ public record Estimate(
    * shown it side by side with its baseline, and a classifier by finding a rare class.
    */
   public boolean beatsBaseline() {
-    if (rare != null || (span != null && span.details() != null && span.details().clearlyBetter())) {
+    if (rare != null
+        || (span != null && span.details() != null && span.details().clearlyBetter())) {
       return true;
     }
     return score().metric().isShare() ? low > baseline : high < baseline;

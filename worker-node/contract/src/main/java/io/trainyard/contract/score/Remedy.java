@@ -17,9 +17,10 @@ import java.util.stream.Collectors;
  * What to do about a finding, as a command or as the request behind a button.
  *
  * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code inspect}
- *     its mistakes, {@code add-data}, {@code leave-out} columns, store a {@code threshold}, or {@code none} if the text says
- *     all. A newer node may send another one
- * @param request the body for the route that continues, clones or submits a run, or stores a threshold; else empty
+ *     its mistakes, {@code add-data}, {@code leave-out} columns, store a {@code threshold}, or
+ *     {@code none} if the text says all. A newer node may send another one
+ * @param request the body for the route that continues, clones or submits a run, or stores a
+ *     threshold; else empty
  */
 public record Remedy(String action, Map<String, Object> request) {
 

@@ -73,7 +73,8 @@ public record ThresholdCurve(
 
     /** How many items of the other class get it. */
     public long falseAlarms(List<ClassFigures> classes) {
-      return Math.round(falsePositiveRate * classes.stream().mapToLong(ClassFigures::items).max().orElse(0));
+      return Math.round(
+          falsePositiveRate * classes.stream().mapToLong(ClassFigures::items).max().orElse(0));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.data.archive;
 
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,7 +41,8 @@ public final class UntrustedZipFile implements AutoCloseable {
 
   public static boolean startsLikeOne(DatasetFile file) throws IOException {
     try (InputStream in = Files.newInputStream(file.path())) {
-      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4}) && ZipDirectorySize.of(file.path()).isPresent();
+      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
+          && ZipDirectorySize.of(file.path()).isPresent();
     }
   }
 

@@ -41,7 +41,16 @@ public record FileKind(
           false);
 
   public static final FileKind TEXTS =
-      new FileKind(path -> path.ending().equals("txt"), "text", "texts", ".txt", "txt", ImportNote.CLASSES_FROM_TEXT_NAMES, ReasonCode.NO_TEXTS, ReasonCode.TEXTS_WITHOUT_CLASSES, false);
+      new FileKind(
+          path -> path.ending().equals("txt"),
+          "text",
+          "texts",
+          ".txt",
+          "txt",
+          ImportNote.CLASSES_FROM_TEXT_NAMES,
+          ReasonCode.NO_TEXTS,
+          ReasonCode.TEXTS_WITHOUT_CLASSES,
+          false);
 
   /** Whether a file may list the items. */
   boolean isTable(ArchivePath path) {

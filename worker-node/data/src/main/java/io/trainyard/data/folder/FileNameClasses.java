@@ -1,24 +1,26 @@
 package io.trainyard.data.folder;
 
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.staging.ClassNumbering;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Classes that stand in the names of files. Not thread-safe. */
 final class FileNameClasses {
   /** Before a number, as in cat.1.jpg, cat_001.png, "cat (1).jpg" and 7_12.png. */
-  static final Pattern NUMBERED = Pattern.compile("(.*[^\\d\\s._()-])[\\s._(-]*\\d+\\)?|(\\d{1,2})[\\s._-]+\\d+");
+  static final Pattern NUMBERED =
+      Pattern.compile("(.*[^\\d\\s._()-])[\\s._(-]*\\d+\\)?|(\\d{1,2})[\\s._-]+\\d+");
 
   /** Before the first period, as Edge Impulse names its samples: yes.3f2a9c01.s1.wav. */
   static final Pattern DOTTED = Pattern.compile("(\\p{L}[\\p{L} _-]*\\d?)\\..+");
 
   /** The words before a time or a code, as recorders write them: dog_2026-03-01_12-00-00.wav. */
-  static final Pattern LEADING = Pattern.compile("(\\p{L}{2}[\\p{L} _-]*?)[\\s._-]+\\p{Alnum}*\\d.*");
+  static final Pattern LEADING =
+      Pattern.compile("(\\p{L}{2}[\\p{L} _-]*?)[\\s._-]+\\p{Alnum}*\\d.*");
 
   private static final Pattern SPOKEN = Pattern.compile("(\\d{1,2})_[\\p{L}\\d]+_\\d+");
 
@@ -66,6 +68,8 @@ final class FileNameClasses {
       return Optional.of(spoken.group(1));
     }
     Matcher name = form.matcher(kind.stem(file.file()));
-    return name.matches() ? Optional.of(name.group(1) == null ? name.group(2) : name.group(1)) : Optional.empty();
+    return name.matches()
+        ? Optional.of(name.group(1) == null ? name.group(2) : name.group(1))
+        : Optional.empty();
   }
 }

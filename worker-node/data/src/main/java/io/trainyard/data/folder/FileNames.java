@@ -1,8 +1,8 @@
 package io.trainyard.data.folder;
 
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.item.SeedMixer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

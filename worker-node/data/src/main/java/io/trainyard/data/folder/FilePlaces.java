@@ -1,30 +1,30 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.dataset.DataWarning;
-import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
-import io.trainyard.contract.dataset.LabelKind;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.nio.file.Path;
-import io.trainyard.contract.error.ReasonCode;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.error.TrainyardException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the split, label and group of each file of an archive: by its folders, or else by the tables
- * beside it, or its name. Not thread-safe.
+ * Finds the split, label and group of each file of an archive: by its folders, or else by the
+ * tables beside it, or its name. Not thread-safe.
  */
 final class FilePlaces {
   private final UntrustedZipFile zip;
@@ -44,18 +44,35 @@ final class FilePlaces {
    * @param layout still empty
    * @param test whether the archive has the test files
    */
-  FilePlaces(UntrustedZipFile zip, Path folder, FileKind kind, FolderLayout layout, LabelChoice choice, boolean test) throws IOException {
+  FilePlaces(
+      UntrustedZipFile zip,
+      Path folder,
+      FileKind kind,
+      FolderLayout layout,
+      LabelChoice choice,
+      boolean test)
+      throws IOException {
     this.zip = zip;
     this.kind = kind;
     this.layout = layout;
     this.choice = choice;
-    this.forms = Stream.of(FileNameClasses.NUMBERED, FileNameClasses.DOTTED, FileNameClasses.LEADING).map(form -> new FileNameClasses(kind, form)).toList();
+    this.forms =
+        Stream.of(FileNameClasses.NUMBERED, FileNameClasses.DOTTED, FileNameClasses.LEADING)
+            .map(form -> new FileNameClasses(kind, form))
+            .toList();
     FileNames files = readNames();
     try (Listings tables = Listings.open(zip, folder, kind, files, choice)) {
       boolean needed = choice.asksForTable() || !(layout.hasClasses() || forms.get(0).areClasses());
-      table = lackClasses ? LabelTable.read(tables.ofFiles(), kind, choice, files, needed).orElse(null) : null;
-      names = table == null && !layout.hasClasses() ? forms.stream().filter(FileNameClasses::areClasses).findFirst().orElse(null) : null;
-      if (table == null && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
+      table =
+          lackClasses
+              ? LabelTable.read(tables.ofFiles(), kind, choice, files, needed).orElse(null)
+              : null;
+      names =
+          table == null && !layout.hasClasses()
+              ? forms.stream().filter(FileNameClasses::areClasses).findFirst().orElse(null)
+              : null;
+      if (table == null
+          && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
         throw withoutLabels(tables.all(), files);
       }
       groups = ListedGroups.of(tables.ofFiles(), table, files, choice.group(), test);
@@ -106,9 +123,12 @@ final class FilePlaces {
     String name = zip.file().name();
     String none =
         "%s has no %s. %s Put %s %2$s into one folder for each class; unpack archives first."
-            .formatted(name, kind.several(), others.words().replace(" left out", ""), kind.formats());
+            .formatted(
+                name, kind.several(), others.words().replace(" left out", ""), kind.formats());
     ReasonCode reason = others.count() == archives.count() ? ReasonCode.FILE_PACKED : kind.none();
-    return DatasetErrors.invalidFile(ArchiveContent.fault(name, others.count(), archives.count(), archives.first()).orElse(none))
+    return DatasetErrors.invalidFile(
+            ArchiveContent.fault(name, others.count(), archives.count(), archives.first())
+                .orElse(none))
         .withReason(others.count() == 0 ? ReasonCode.FILE_EMPTY : reason, name);
   }
 
@@ -116,22 +136,32 @@ final class FilePlaces {
     String name = zip.file().name();
     String asked = choice.column();
     Optional<CodedReason> mismatch =
-        tables.stream().flatMap(one -> one.mismatch(files, asked != null && one.find(asked) >= 0).stream()).findFirst();
+        tables.stream()
+            .flatMap(one -> one.mismatch(files, asked != null && one.find(asked) >= 0).stream())
+            .findFirst();
     if (mismatch.isPresent() && tables.stream().noneMatch(Listing::listsFiles)) {
       return TrainyardException.of(ErrorCode.INVALID_DATASET, mismatch.get());
     }
     if (choice.kind() == LabelKind.TAGS) {
       return DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, name);
     }
-    String hint = tables.isEmpty() ? "" : " To learn a column of the table beside them, name it with the option label (--label).";
-    return DatasetErrors.invalidFile(CodedReason.of(kind.withoutClasses(), name).sentence() + " At least two classes are needed." + hint)
+    String hint =
+        tables.isEmpty()
+            ? ""
+            : " To learn a column of the table beside them, name it with the option label (--label).";
+    return DatasetErrors.invalidFile(
+            CodedReason.of(kind.withoutClasses(), name).sentence()
+                + " At least two classes are needed."
+                + hint)
         .withReason(kind.withoutClasses(), name);
   }
 
   SplitAndClass find(ArchivePath file) {
     SplitAndClass byFolder = layout.find(file);
     SplitAndClass place =
-        table != null ? table.place(file, byFolder) : names != null ? new SplitAndClass(byFolder.split(), names.classOf(file)) : byFolder;
+        table != null
+            ? table.place(file, byFolder)
+            : names != null ? new SplitAndClass(byFolder.split(), names.classOf(file)) : byFolder;
     return new SplitAndClass(place.split(), place.className(), groups.of(file, byFolder.split()));
   }
 
@@ -140,17 +170,24 @@ final class FilePlaces {
     if (table != null) {
       return table.notes();
     }
-    return names != null ? List.of(kind.classesFromNames().sentence()) : layout.note().stream().toList();
+    return names != null
+        ? List.of(kind.classesFromNames().sentence())
+        : layout.note().stream().toList();
   }
 
   /** What was guessed, with the options that decide otherwise. */
   List<DataWarning> guesses() {
-    return Stream.of(table == null ? Optional.<DataWarning>empty() : table.guess(), groups.warning()).flatMap(Optional::stream).toList();
+    return Stream.of(
+            table == null ? Optional.<DataWarning>empty() : table.guess(), groups.warning())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** What the label is called if it is a number. */
   Optional<String> numberName() {
-    return table != null ? table.numberName() : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
+    return table != null
+        ? table.numberName()
+        : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
   }
 
   Optional<TagLabel> tagLabel() {

@@ -1,52 +1,52 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.split.EqualItems;
+import io.trainyard.data.split.Groups;
+import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import io.trainyard.data.split.EqualItems;
-import io.trainyard.data.split.Groups;
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.table.NumberedItems;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.item.SplitAssignment;
-import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.data.staging.StagedPool;
+import io.trainyard.data.table.NumberedItems;
+import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.data.tags.StagedTags;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.DataWarning;
-import io.trainyard.contract.dataset.DatasetFault;
-import java.util.EnumMap;
-import io.trainyard.contract.dataset.Feature;
-import java.util.function.Function;
 import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.LabelKind;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
-import java.util.Optional;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.error.TrainyardException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the items of labelled files, whatever they contain, and splits them. Equal items are
@@ -62,21 +62,30 @@ public final class FileStaging {
   private final DatasetFaults faults = new DatasetFaults();
   private final List<String> notes = new ArrayList<>();
   private final List<DataWarning> warnings = new ArrayList<>();
-  private final Map<DestinationSplit, LongStream.Builder> groups = new EnumMap<>(DestinationSplit.class);
+  private final Map<DestinationSplit, LongStream.Builder> groups =
+      new EnumMap<>(DestinationSplit.class);
   private LabelChoice choice;
   private @Nullable String numberName;
   private @Nullable StagedTags tags;
   private @Nullable String groupColumn;
 
   /** The staged items of all splits, which end with their label if that is a number. */
-  public record Staged(SplitChoice choice, Arrangement arrangement, @Nullable NumberLabel number, @Nullable TagLabel tags) {
+  public record Staged(
+      SplitChoice choice,
+      Arrangement arrangement,
+      @Nullable NumberLabel number,
+      @Nullable TagLabel tags) {
     public StagedItems training() {
       return choice.pool().parts().get(0);
     }
   }
 
   /** What a preview shows of items that are rows of a table. */
-  public record Columns(List<Feature> features, List<String> names, List<ItemSample> rows, List<ColumnPreview> previews) {
+  public record Columns(
+      List<Feature> features,
+      List<String> names,
+      List<ItemSample> rows,
+      List<ColumnPreview> previews) {
     public static final Columns NONE = new Columns(List.of(), List.of(), List.of(), List.of());
   }
 
@@ -97,7 +106,8 @@ public final class FileStaging {
    *
    * @param classes those of the training files; null for these themselves
    */
-  public LabelledArchive open(DatasetFile file, FileKind kind, @Nullable Collection<String> classes) throws IOException {
+  public LabelledArchive open(DatasetFile file, FileKind kind, @Nullable Collection<String> classes)
+      throws IOException {
     LabelledArchive archive = LabelledArchive.open(file, kind, folder, classes, choice);
     if (classes == null) {
       labelAs(archive.places());
@@ -110,11 +120,15 @@ public final class FileStaging {
     tags = places.tagLabel().map(label -> new StagedTags(label, merge)).orElse(null);
     groupColumn = places.groupColumn();
     warnings.addAll(places.guesses());
-    choice = choice.forTest(labelKind(), groupColumn, places.tagLabel().map(TagLabel::separator).orElse(null));
+    choice =
+        choice.forTest(
+            labelKind(), groupColumn, places.tagLabel().map(TagLabel::separator).orElse(null));
   }
 
   public LabelKind labelKind() {
-    return tags != null ? LabelKind.TAGS : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;
+    return tags != null
+        ? LabelKind.TAGS
+        : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;
   }
 
   /** Whether a table has given the files their groups. */
@@ -141,10 +155,15 @@ public final class FileStaging {
     long group = place.group() == 0 ? staging.items() + 1 : place.group();
     groups.computeIfAbsent(place.split(), first -> LongStream.builder()).add(group);
     if (numberName == null) {
-      staging.add(place.split(), tags == null ? label : tags.add(place.split(), label), content, origin);
+      staging.add(
+          place.split(), tags == null ? label : tags.add(place.split(), label), content, origin);
     } else {
       ByteBuffer item = ByteBuffer.allocate(content.length + Double.BYTES).put(content);
-      staging.add(place.split(), numberName, item.putDouble(StagedNumberLabels.ofName(label)).array(), origin);
+      staging.add(
+          place.split(),
+          numberName,
+          item.putDouble(StagedNumberLabels.ofName(label)).array(),
+          origin);
     }
   }
 
@@ -152,7 +171,10 @@ public final class FileStaging {
   public void replaceDeeperFolders(@Nullable ImportNote other) {
     for (String note : List.copyOf(notes)) {
       ImportNote.Found found = ImportNote.find(note).orElse(null);
-      if (found != null && found.note() == ImportNote.DEEPER_FOLDERS && notes.remove(note) && other != null) {
+      if (found != null
+          && found.note() == ImportNote.DEEPER_FOLDERS
+          && notes.remove(note)
+          && other != null) {
         notes.add(other.sentence(found.values().toArray()));
       }
     }
@@ -160,8 +182,16 @@ public final class FileStaging {
 
   /** For files that are all faulty. */
   public TrainyardException noneReadable(String several) {
-    String named = faults.first().stream().limit(MAX_NAMED).map(DatasetFault::words).collect(Collectors.joining("; "));
-    return DatasetErrors.withFaults(DatasetErrors.invalidFile("None of the " + several + " can be read: " + named + "."), faults.count(), faults.count(), faults.first());
+    String named =
+        faults.first().stream()
+            .limit(MAX_NAMED)
+            .map(DatasetFault::words)
+            .collect(Collectors.joining("; "));
+    return DatasetErrors.withFaults(
+        DatasetErrors.invalidFile("None of the " + several + " can be read: " + named + "."),
+        faults.count(),
+        faults.count(),
+        faults.first());
   }
 
   /**
@@ -171,12 +201,18 @@ public final class FileStaging {
    */
   public Staged split(int contentBytes, List<String> cells) throws IOException {
     notes.addAll(0, DatasetCheck.check(staging, faults, labelKind() != LabelKind.CLASSES));
-    StagedPool pool = staging.pool(contentBytes + (numberName == null ? 0 : Double.BYTES), numberName != null, tags == null ? null : tags.ofItems());
+    StagedPool pool =
+        staging.pool(
+            contentBytes + (numberName == null ? 0 : Double.BYTES),
+            numberName != null,
+            tags == null ? null : tags.ofItems());
     SplitChoice splits = new SplitChoice(pool, staging.holdOut());
     Arrangement arrangement = arrange(splits, cells);
     NumberLabel number = null;
     if (numberName != null) {
-      number = StagedNumberLabels.fit(numberName, pool.parts().get(0), arrangement.splits(), part(pool, 1), part(pool, 2));
+      number =
+          StagedNumberLabels.fit(
+              numberName, pool.parts().get(0), arrangement.splits(), part(pool, 1), part(pool, 2));
       notes.addAll(StagedNumberLabels.warnings(numberName, number));
     }
     return new Staged(splits, arrangement, number, tags == null ? null : tags.label());
@@ -184,20 +220,29 @@ public final class FileStaging {
 
   private Arrangement arrange(SplitChoice splits, List<String> cells) throws IOException {
     StagedPool pool = splits.pool();
-    int[] related = Groups.byKey(groups.values().stream().flatMapToLong(LongStream.Builder::build).toArray());
+    int[] related =
+        Groups.byKey(groups.values().stream().flatMapToLong(LongStream.Builder::build).toArray());
     if (groupColumn != null) {
       if (Groups.count(related, pool.unsplit()) < MIN_GROUPS) {
-        throw DatasetErrors.invalidOption("group", "The files have too few groups for training, validation and test data. Choose another column, or none (--group none).");
+        throw DatasetErrors.invalidOption(
+            "group",
+            "The files have too few groups for training, validation and test data. Choose another column, or none (--group none).");
       }
       Groups.tested(pool, related, groupColumn).ifPresent(warnings::add);
     }
     int[] all = EqualItems.joinedWith(splits, related, warnings);
     SplitAssignment drawn = splits.atRandom(all);
-    if (Groups.count(related, related.length) < related.length && labelKind() == LabelKind.CLASSES) {
+    if (Groups.count(related, related.length) < related.length
+        && labelKind() == LabelKind.CLASSES) {
       DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);
     }
     boolean single = Groups.count(all, all.length) == all.length;
-    return new Arrangement(drawn, single ? Optional.empty() : Optional.of(staging.keep(all, false)), pool.origins(), cells, warnings);
+    return new Arrangement(
+        drawn,
+        single ? Optional.empty() : Optional.of(staging.keep(all, false)),
+        pool.origins(),
+        cells,
+        warnings);
   }
 
   private static Optional<StagedItems> part(StagedPool pool, int part) {
@@ -206,10 +251,17 @@ public final class FileStaging {
 
   /** Reads staged items that are nothing but numbers of one format. */
   public IndexedItems asNumbers(StagedItems items, ItemShape shape, NumberFormat format) {
-    return numberName == null ? new StagedItemSource(items, shape, format) : new NumberedItems(items, shape, format);
+    return numberName == null
+        ? new StagedItemSource(items, shape, format)
+        : new NumberedItems(items, shape, format);
   }
 
-  public ParsedDataset toDataset(Staged staged, String kind, Function<StagedItems, IndexedItems> items, Preparation preparation, Columns columns) {
+  public ParsedDataset toDataset(
+      Staged staged,
+      String kind,
+      Function<StagedItems, IndexedItems> items,
+      Preparation preparation,
+      Columns columns) {
     StagedPool pool = staged.choice().pool();
     ParsedDataset dataset =
         new ParsedDataset(

@@ -1,23 +1,25 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
-import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.codec.Words;
 
 /** Finds the column of a table beside files that has their labels, or a column for each label. */
 record LabelColumns(Listing table, LabelChoice choice) {
   /** Names of class columns, the most telling ones first. */
   private static final List<String> CLASS_COLUMNS =
-      List.of("label class category classname labelname species breed target diagnosis type classid labelid choice".split(" "));
+      List.of(
+          "label class category classname labelname species breed target diagnosis type classid labelid choice"
+              .split(" "));
 
   private static final int MAX_NAMED = 8;
 
@@ -31,13 +33,16 @@ record LabelColumns(Listing table, LabelChoice choice) {
     List<TagSurvey> possible = table.columns();
     String named = choice.column();
     if (named != null) {
-      return first(possible, one -> one.column().equalsIgnoreCase(named.strip())).map(List::of).orElseGet(() -> FlagColumns.named(named, possible));
+      return first(possible, one -> one.column().equalsIgnoreCase(named.strip()))
+          .map(List::of)
+          .orElseGet(() -> FlagColumns.named(named, possible));
     }
     if (choice.kind() == LabelKind.TAGS) {
       return possible.isEmpty() ? List.of() : TagSurvey.choose(possible);
     }
     List<String> numbers = table.rows().numberColumns();
-    List<TagSurvey> quantities = possible.stream().filter(one -> numbers.contains(one.column())).toList();
+    List<TagSurvey> quantities =
+        possible.stream().filter(one -> numbers.contains(one.column())).toList();
     if (choice.kind() == LabelKind.NUMBER) {
       return number(quantities);
     }
@@ -52,9 +57,14 @@ record LabelColumns(Listing table, LabelChoice choice) {
   /** For a label that no table has. */
   TrainyardException unknown(FileKind kind) {
     String named = Words.printable(String.valueOf(choice.column()));
+    List<String> offered =
+        table.columns().isEmpty()
+            ? table.rows().columns()
+            : table.columns().stream().map(TagSurvey::column).toList();
     return DatasetErrors.invalidOption(
             "label",
-            "The table beside the %s has no column \"%s\", but %s.".formatted(kind.several(), named, Words.some(table.rows().columns(), MAX_NAMED)))
+            "The table beside the %s has no column \"%s\", but %s."
+                .formatted(kind.several(), named, Words.some(offered, MAX_NAMED)))
         .withReason(ReasonCode.UNKNOWN_COLUMN, named);
   }
 
@@ -63,7 +73,8 @@ record LabelColumns(Listing table, LabelChoice choice) {
       List<String> names = quantities.stream().map(TagSurvey::column).toList();
       throw DatasetErrors.missingOption(
               "label",
-              "Which column has the number to predict: %s? Name it with the option label (--label).".formatted(Words.some(names, MAX_NAMED)),
+              "Which column has the number to predict: %s? Name it with the option label (--label)."
+                  .formatted(Words.some(names, MAX_NAMED)),
               names)
           .withReason(ReasonCode.CLASSES_UNCLEAR);
     }
@@ -73,7 +84,10 @@ record LabelColumns(Listing table, LabelChoice choice) {
   /** The column with the classes: one of the usual names, or the only one with few values. */
   Optional<TagSurvey> classes() {
     List<TagSurvey> few =
-        table.columns().stream().filter(one -> one.cells().size() > 1 && one.cells().size() <= ClassNumbering.MAX_CLASSES).toList();
+        table.columns().stream()
+            .filter(
+                one -> one.cells().size() > 1 && one.cells().size() <= ClassNumbering.MAX_CLASSES)
+            .toList();
     return CLASS_COLUMNS.stream()
         .flatMap(name -> first(few, one -> plain(one.column()).equals(name)).stream())
         .findFirst()

@@ -1,27 +1,27 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.tags.FlagColumns;
-import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.tags.StagedTags;
 import io.trainyard.data.tags.TagCells;
 import io.trainyard.data.tags.TagSurvey;
-import java.util.stream.Collectors;
-import io.trainyard.contract.dataset.DataWarning;
-import java.util.function.Function;
 import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
 import java.util.Map;
-import io.trainyard.contract.dataset.NumberLabel;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.codec.Words;
 
 /** The classes, numbers or tags that the tables beside files list. */
 final class LabelTable {
@@ -44,7 +44,12 @@ final class LabelTable {
     this.columns = columns;
     this.flags = columns.size() > 1;
     this.numbers = !flags && first.rows().numberLabel(column().column(), choice.kind()).isPresent();
-    this.tags = flags ? Optional.of(new TagLabel("tags", TagLabel.JOINER)) : Optional.of(column()).filter(any -> choice.kind() == LabelKind.TAGS).map(TagSurvey::label);
+    this.tags =
+        flags
+            ? Optional.of(new TagLabel("tags", TagLabel.JOINER))
+            : Optional.of(column())
+                .filter(any -> choice.kind() == LabelKind.TAGS)
+                .map(TagSurvey::label);
   }
 
   /**
@@ -53,7 +58,9 @@ final class LabelTable {
    * @param needed whether nothing else gives the files their labels
    * @throws TrainyardException INVALID_DATASET if tables list the files, but the choice fits none
    */
-  static Optional<LabelTable> read(List<Listing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed) throws IOException {
+  static Optional<LabelTable> read(
+      List<Listing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed)
+      throws IOException {
     for (Listing table : tables) {
       List<TagSurvey> columns = new LabelColumns(table, choice).find(needed);
       LabelTable read = columns.isEmpty() ? null : new LabelTable(table, columns, choice, files);
@@ -87,7 +94,9 @@ final class LabelTable {
       tags = Optional.empty();
     }
     // A named column may have few enough classes among the files that are really there.
-    if ((choice.column() == null || all <= files.files()) && mayHaveTags() && column().cells().size() > ClassNumbering.MAX_CLASSES) {
+    if ((choice.column() == null || all <= files.files())
+        && mayHaveTags()
+        && column().cells().size() > ClassNumbering.MAX_CLASSES) {
       throw column().refusal();
     }
   }
@@ -95,18 +104,21 @@ final class LabelTable {
   private void add(Listing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
     Map<String, String> own = labels.of(table);
-    table.rows().forEach(
-        row -> {
-          String earlier = own.getOrDefault(table.nameIn(row), "");
-          // A file may have a row for each of its tags.
-          String label = tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
-          if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
-            own.put(table.nameIn(row), label.intern());
-            if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(label)) {
-              listedTwice = Optional.of(Words.printable(table.written(row)));
-            }
-          }
-        });
+    table
+        .rows()
+        .forEach(
+            row -> {
+              String earlier = own.getOrDefault(table.nameIn(row), "");
+              // A file may have a row for each of its tags.
+              String label =
+                  tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
+              if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
+                own.put(table.nameIn(row), label.intern());
+                if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(label)) {
+                  listedTwice = Optional.of(Words.printable(table.written(row)));
+                }
+              }
+            });
   }
 
   /** Gives joined tags, a class or the text of a number; empty for a gap. */
@@ -116,11 +128,18 @@ final class LabelTable {
     }
     int at = table.find(column().column());
     if (!numbers) {
-      return row -> tags.map(label -> String.join(TagLabel.JOINER, TagCells.parse(row.get(at), label.separator()))).orElseGet(row.get(at)::strip);
+      return row ->
+          tags.map(
+                  label ->
+                      String.join(TagLabel.JOINER, TagCells.parse(row.get(at), label.separator())))
+              .orElseGet(row.get(at)::strip);
     }
     String name = table.rows().columns().get(at);
     // A test table may have the column without any number.
-    CellParser parser = table.rows().numberColumns().contains(name) || table == first ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow() : cell -> Double.NaN;
+    CellParser parser =
+        table.rows().numberColumns().contains(name) || table == first
+            ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow()
+            : cell -> Double.NaN;
     return row -> {
       double number = parser.parse(row.get(at).strip());
       return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";
@@ -134,13 +153,23 @@ final class LabelTable {
   /** Says what the tables give, and offers tags where they seem to have them. */
   List<String> notes() {
     String name = Words.some(columns.stream().map(TagSurvey::column).toList(), 3);
-    String tables = labels.tables().stream().map(one -> one.path().toString()).collect(Collectors.joining(", "));
+    String tables =
+        labels.tables().stream()
+            .map(one -> one.path().toString())
+            .collect(Collectors.joining(", "));
     if (tags.isPresent() || numbers) {
-      return List.of((numbers ? ImportNote.NUMBERS_FROM_TABLE : ImportNote.TAGS_FROM_TABLE).sentence(name, tables));
+      return List.of(
+          (numbers ? ImportNote.NUMBERS_FROM_TABLE : ImportNote.TAGS_FROM_TABLE)
+              .sentence(name, tables));
     }
     Optional<String> offer =
-        mayHaveTags() ? Optional.of(column().offer()) : listedTwice.filter(file -> choice.kind() == null).map(ImportNote.FILES_LISTED_TWICE::sentence);
-    return Stream.concat(Stream.of(ImportNote.CLASSES_FROM_TABLE.sentence(tables)), offer.stream()).toList();
+        mayHaveTags()
+            ? Optional.of(column().offer())
+            : listedTwice
+                .filter(file -> choice.kind() == null)
+                .map(ImportNote.FILES_LISTED_TWICE::sentence);
+    return Stream.concat(Stream.of(ImportNote.CLASSES_FROM_TABLE.sentence(tables)), offer.stream())
+        .toList();
   }
 
   /** What was guessed about the form of the labels. */
@@ -163,7 +192,9 @@ final class LabelTable {
 
   /** The label of a row's file; empty if it has none. */
   Optional<String> of(Listing table, List<String> row) {
-    return labels.tables().contains(table) ? Optional.ofNullable(labels.of(table).get(table.nameIn(row))) : Optional.empty();
+    return labels.tables().contains(table)
+        ? Optional.ofNullable(labels.of(table).get(table.nameIn(row)))
+        : Optional.empty();
   }
 
   /** Beside train.csv, a table such as test.csv gives its files their split, too. */
@@ -176,7 +207,10 @@ final class LabelTable {
     return labels
         .find(file, split)
         .filter(found -> tags.isPresent() || !found.value().isEmpty())
-        .map(found -> new SplitAndClass(open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
+        .map(
+            found ->
+                new SplitAndClass(
+                    open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
         .orElse(new SplitAndClass(split, Optional.empty()));
   }
 }

@@ -1,22 +1,20 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one kind in an untrusted zip archive, with their splits and labels. Not thread-safe.
@@ -57,9 +55,11 @@ public final class LabelledArchive implements AutoCloseable {
       throws IOException {
     UntrustedZipFile zip = UntrustedZipFile.open(file);
     try {
-      FolderLayout layout = new FolderLayout(knownClasses == null ? List.of() : knownClasses, label.classLevel());
+      FolderLayout layout =
+          new FolderLayout(knownClasses == null ? List.of() : knownClasses, label.classLevel());
       boolean test = knownClasses != null;
-      return new LabelledArchive(zip, kind, new FilePlaces(zip, folder, kind, layout, label, test), test);
+      return new LabelledArchive(
+          zip, kind, new FilePlaces(zip, folder, kind, layout, label, test), test);
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;
@@ -94,7 +94,10 @@ public final class LabelledArchive implements AutoCloseable {
           } else if (place.className().isEmpty()) {
             withoutClass.add(path);
           } else if (test) {
-            visitor.visit(ArchivePath.parse(zip.file().name() + "/" + path.whole()), new SplitAndClass(DestinationSplit.TEST, place.className(), place.group()), entry);
+            visitor.visit(
+                ArchivePath.parse(zip.file().name() + "/" + path.whole()),
+                new SplitAndClass(DestinationSplit.TEST, place.className(), place.group()),
+                entry);
           } else {
             visitor.visit(path, place, entry);
           }

@@ -1,26 +1,26 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.leak.RepeatedIds;
-import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.tags.TagSurvey;
-import java.util.Comparator;
-import io.trainyard.contract.dataset.DataWarning;
-import java.util.HashSet;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.trainyard.contract.error.ReasonCode;
 import java.util.Set;
 import java.util.TreeMap;
-import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.codec.Words;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups that a table beside files gives them, such as their recordings or patients.
@@ -28,7 +28,8 @@ import io.trainyard.contract.codec.Words;
  * @param column null if no column does
  * @param warning about repeated ids that the user has not decided on
  */
-record ListedGroups(@Nullable String column, ListedValues<Long> groups, Optional<DataWarning> warning) {
+record ListedGroups(
+    @Nullable String column, ListedValues<Long> groups, Optional<DataWarning> warning) {
   private static final int MAX_CANDIDATES = 10;
 
   /** Lower than for rows: no model learns from the column, so grouping by it loses nothing. */
@@ -41,50 +42,89 @@ record ListedGroups(@Nullable String column, ListedValues<Long> groups, Optional
    * @param labels null if they come from elsewhere
    * @param test whether the column was found in the training archive, so that tables may lack it
    */
-  static ListedGroups of(List<Listing> tables, @Nullable LabelTable labels, FileNames files, @Nullable String asked, boolean test) throws IOException {
+  static ListedGroups of(
+      List<Listing> tables,
+      @Nullable LabelTable labels,
+      FileNames files,
+      @Nullable String asked,
+      boolean test)
+      throws IOException {
     if (asked == null && !tables.isEmpty() && !test) {
       RepeatedIds ids = detected(tables.get(0), labels, files).orElse(null);
       boolean grouped = ids != null && ids.certainty() != RepeatedIds.Certainty.PERHAPS;
-      return read(tables, files, ids != null && grouped ? ids.column() : null, Optional.ofNullable(ids).map(one -> one.warning(grouped, one.column())));
+      return read(
+          tables,
+          files,
+          ids != null && grouped ? ids.column() : null,
+          Optional.ofNullable(ids).map(one -> one.warning(grouped, one.column())));
     }
     String column = UploadOptions.NO_GROUP.equals(asked) ? null : asked;
     if (column != null && !test && tables.stream().allMatch(table -> table.find(column) < 0)) {
-      throw DatasetErrors.invalidOption("group", ReasonCode.GROUP_NEEDS_TABLE, Words.printable(column));
+      throw DatasetErrors.invalidOption(
+          "group", ReasonCode.GROUP_NEEDS_TABLE, Words.printable(column));
     }
     return read(tables, files, column, Optional.empty());
   }
 
-  private static ListedGroups read(List<Listing> tables, FileNames files, @Nullable String column, Optional<DataWarning> warning) throws IOException {
+  private static ListedGroups read(
+      List<Listing> tables, FileNames files, @Nullable String column, Optional<DataWarning> warning)
+      throws IOException {
     ListedValues<Long> groups = new ListedValues<>(files);
     for (Listing table : tables) {
       int at = column == null ? -1 : table.find(column);
       if (at >= 0) {
-        table.rows().forEach(row -> groups.of(table).put(table.nameIn(row), RepeatedIds.key(row.get(at))));
+        table
+            .rows()
+            .forEach(row -> groups.of(table).put(table.nameIn(row), RepeatedIds.key(row.get(at))));
       }
     }
     return new ListedGroups(column, groups, warning);
   }
 
-  private static Optional<RepeatedIds> detected(Listing table, @Nullable LabelTable labels, FileNames files) throws IOException {
+  private static Optional<RepeatedIds> detected(
+      Listing table, @Nullable LabelTable labels, FileNames files) throws IOException {
     boolean numbers = labels != null && labels.numberName().isPresent();
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
     table.columns().stream()
-        .filter(one -> one.cells().size() >= FEWEST_IDS && (labels == null || !labels.hasColumn(one.column())) && mayHaveIds(one, table))
+        .filter(
+            one ->
+                one.cells().size() >= FEWEST_IDS
+                    && (labels == null || !labels.hasColumn(one.column()))
+                    && mayHaveIds(one, table))
         .sorted(Comparator.comparing(one -> IdName.of(one.column())))
         .limit(MAX_CANDIDATES)
-        .forEach(one -> candidates.put(table.find(one.column()), new RepeatedIds(one.column(), one.cells().size() > ClassNumbering.MAX_CLASSES, numbers, table.size(), FEWEST_IDS)));
+        .forEach(
+            one ->
+                candidates.put(
+                    table.find(one.column()),
+                    new RepeatedIds(
+                        one.column(),
+                        one.cells().size() > ClassNumbering.MAX_CLASSES,
+                        numbers,
+                        table.size(),
+                        FEWEST_IDS)));
     Set<String> different = new HashSet<>();
-    table.rows().forEach(
-        row -> {
-          String label = (labels == null ? files.find(table.nameIn(row)).flatMap(SplitAndClass::className) : labels.of(table, row)).orElse(null);
-          if (label != null) {
-            different.add(numbers || (labels != null && labels.tagLabel().isPresent()) ? "" : label);
-            double value = numbers ? Double.parseDouble(label) : label.hashCode();
-            candidates.forEach((at, ids) -> ids.add(row.get(at), value));
-          }
-        });
+    table
+        .rows()
+        .forEach(
+            row -> {
+              String label =
+                  (labels == null
+                          ? files.find(table.nameIn(row)).flatMap(SplitAndClass::className)
+                          : labels.of(table, row))
+                      .orElse(null);
+              if (label != null) {
+                different.add(
+                    numbers || (labels != null && labels.tagLabel().isPresent()) ? "" : label);
+                double value = numbers ? Double.parseDouble(label) : label.hashCode();
+                candidates.forEach((at, ids) -> ids.add(row.get(at), value));
+              }
+            });
     return candidates.values().stream()
-        .filter(ids -> ids.count() >= IDS_OF_LABEL * different.size() && ids.certainty() != RepeatedIds.Certainty.NONE)
+        .filter(
+            ids ->
+                ids.count() >= IDS_OF_LABEL * different.size()
+                    && ids.certainty() != RepeatedIds.Certainty.NONE)
         .min(Comparator.comparing(RepeatedIds::certainty));
   }
 

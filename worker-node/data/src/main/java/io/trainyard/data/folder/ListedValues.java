@@ -39,7 +39,12 @@ final class ListedValues<T> {
   Optional<Found<T>> find(ArchivePath file, DestinationSplit split) {
     return tables().stream()
         .filter(table -> !files.repeatInSplits() || table.split().orElse(split) == split)
-        .flatMap(table -> table.namesOf(file).stream().map(of(table)::get).filter(Objects::nonNull).map(value -> new Found<>(table, value)))
+        .flatMap(
+            table ->
+                table.namesOf(file).stream()
+                    .map(of(table)::get)
+                    .filter(Objects::nonNull)
+                    .map(value -> new Found<>(table, value)))
         .findFirst();
   }
 }

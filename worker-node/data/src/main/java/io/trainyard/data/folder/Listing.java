@@ -1,26 +1,26 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.table.TableRows;
 import io.trainyard.data.tags.TagSurvey;
-import io.trainyard.contract.error.CodedReason;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import io.trainyard.contract.error.ReasonCode;
 import java.util.Set;
-import io.trainyard.contract.codec.Words;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A table beside files: its columns, and which of them names the files. Not thread-safe. */
 final class Listing {
@@ -36,17 +36,29 @@ final class Listing {
   private record Naming(int column, NameForm form, boolean withEnding) {}
 
   /** Reads the table once. */
-  Listing(ArchivePath path, TableRows rows, FileKind kind, FileNames files, @Nullable String tagSeparator) throws IOException {
+  Listing(
+      ArchivePath path,
+      TableRows rows,
+      FileKind kind,
+      FileNames files,
+      @Nullable String tagSeparator)
+      throws IOException {
     this.path = path;
     this.rows = rows;
     this.kind = kind;
-    this.columns = rows.columns().stream().map(name -> new TagSurvey(name, new LinkedHashSet<>(), tagSeparator)).toList();
+    this.columns =
+        rows.columns().stream()
+            .map(name -> new TagSurvey(name, new LinkedHashSet<>(), tagSeparator))
+            .toList();
     rows.forEach(row -> add(row, files));
     int most = found.values().stream().mapToInt(Set::size).max().orElse(0);
     this.naming =
         found.keySet().stream()
             .filter(one -> 2 * matches(one) > most)
-            .min(Comparator.comparing((Naming one) -> !one.withEnding()).thenComparing(Naming::form).thenComparing(one -> -matches(one)))
+            .min(
+                Comparator.comparing((Naming one) -> !one.withEnding())
+                    .thenComparing(Naming::form)
+                    .thenComparing(one -> -matches(one)))
             .orElse(null);
     found.clear();
   }
@@ -62,10 +74,14 @@ final class Listing {
       if (columns.get(column).cells().size() <= ClassNumbering.MAX_CLASSES) {
         columns.get(column).cells().add(cell);
       }
-      for (NameForm form : NameForm.mayHavePath(cell) ? List.of(NameForm.values()) : List.of(NameForm.AS_WRITTEN)) {
+      for (NameForm form :
+          NameForm.mayHavePath(cell) ? List.of(NameForm.values()) : List.of(NameForm.AS_WRITTEN)) {
         String name = form.ofCell(cell, kind);
         if (files.find(name).isPresent()) {
-          found.computeIfAbsent(new Naming(column, form, !cell.endsWith(name)), one -> new HashSet<>()).add(name);
+          found
+              .computeIfAbsent(
+                  new Naming(column, form, !cell.endsWith(name)), one -> new HashSet<>())
+              .add(name);
         }
       }
     }
@@ -94,17 +110,27 @@ final class Listing {
 
   static Optional<DestinationSplit> splitOf(ArchivePath table) {
     List<String> folders = table.folders();
-    return SplitName.of(table.file()).or(() -> folders.isEmpty() ? Optional.empty() : SplitName.of(folders.get(folders.size() - 1)));
+    return SplitName.of(table.file())
+        .or(
+            () ->
+                folders.isEmpty()
+                    ? Optional.empty()
+                    : SplitName.of(folders.get(folders.size() - 1)));
   }
 
   /** All but that of the names. */
   List<TagSurvey> columns() {
-    return columns.stream().filter(one -> naming == null || one != columns.get(naming.column())).toList();
+    return columns.stream()
+        .filter(one -> naming == null || !one.equals(columns.get(naming.column())))
+        .toList();
   }
 
   /** Its position; -1 if the table lacks it. */
   int find(String column) {
-    return IntStream.range(0, columns.size()).filter(at -> columns.get(at).column().equalsIgnoreCase(column.strip())).findFirst().orElse(-1);
+    return IntStream.range(0, columns.size())
+        .filter(at -> columns.get(at).column().equalsIgnoreCase(column.strip()))
+        .findFirst()
+        .orElse(-1);
   }
 
   /** The cell that names the file of a row. */
@@ -120,7 +146,9 @@ final class Listing {
   /** For a file that the table lacks. */
   List<String> rowOf(ArchivePath file) {
     int named = Objects.requireNonNull(naming).column();
-    return IntStream.range(0, columns.size()).mapToObj(at -> at == named ? file.whole() : "").toList();
+    return IntStream.range(0, columns.size())
+        .mapToObj(at -> at == named ? file.whole() : "")
+        .toList();
   }
 
   List<String> namesOf(ArchivePath file) {
@@ -129,11 +157,20 @@ final class Listing {
 
   /** For a table that lists none of the files, with a cell that seems meant to. */
   Optional<CodedReason> mismatch(FileNames files, boolean wanted) {
-    Comparator<TagSurvey> likely = Comparator.comparing((TagSurvey one) -> hasEnding(first(one))).thenComparing(one -> one.cells().size());
+    Comparator<TagSurvey> likely =
+        Comparator.comparing((TagSurvey one) -> hasEnding(first(one)))
+            .thenComparing(one -> one.cells().size());
     return columns.stream()
         .max(likely)
         .filter(one -> naming == null && (wanted || hasEnding(first(one))))
-        .map(one -> CodedReason.of(ReasonCode.NAMES_UNMATCHED, path.toString(), Words.printable(one.column()), Words.printable(first(one)), files.example()));
+        .map(
+            one ->
+                CodedReason.of(
+                    ReasonCode.NAMES_UNMATCHED,
+                    path.toString(),
+                    Words.printable(one.column()),
+                    Words.printable(first(one)),
+                    files.example()));
   }
 
   private boolean hasEnding(String cell) {

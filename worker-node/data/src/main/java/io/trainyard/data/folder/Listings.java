@@ -1,30 +1,30 @@
 package io.trainyard.data.folder;
 
-import java.io.EOFException;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.TableRows;
-import io.trainyard.data.archive.UntrustedZipFile;
-import java.util.ArrayList;
 import java.io.Closeable;
-import java.util.Comparator;
-import java.nio.file.Files;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.model.PictureUse;
-import io.trainyard.contract.error.TrainyardException;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The tables of an archive, unpacked until this is closed. Not thread-safe. */
 final class Listings implements Closeable {
@@ -44,7 +44,9 @@ final class Listings implements Closeable {
   private Listings() {}
 
   /** The sample of a competition's submission has no labels, although it looks so. */
-  static Listings open(UntrustedZipFile zip, Path folder, FileKind kind, FileNames files, LabelChoice choice) throws IOException {
+  static Listings open(
+      UntrustedZipFile zip, Path folder, FileKind kind, FileNames files, LabelChoice choice)
+      throws IOException {
     Map<ArchivePath, ZipEntry> tables = new LinkedHashMap<>();
     zip.forEach(
         (path, entry) -> {
@@ -54,7 +56,8 @@ final class Listings implements Closeable {
         });
     Listings listings = new Listings();
     try {
-      for (ArchivePath path : tables.keySet().stream().sorted(LIKELY_FIRST).limit(MAX_TABLES).toList()) {
+      for (ArchivePath path :
+          tables.keySet().stream().sorted(LIKELY_FIRST).limit(MAX_TABLES).toList()) {
         try (InputStream in = zip.open(Objects.requireNonNull(tables.get(path)))) {
           TableRows rows = listings.unpack(in, path, folder, choice);
           listings.all.add(new Listing(path, rows, kind, files, choice.tagSeparator()));
@@ -69,11 +72,13 @@ final class Listings implements Closeable {
     }
   }
 
-  private TableRows unpack(InputStream in, ArchivePath path, Path folder, LabelChoice choice) throws IOException {
+  private TableRows unpack(InputStream in, ArchivePath path, Path folder, LabelChoice choice)
+      throws IOException {
     Path copy = Files.createTempFile(folder, "labels-", ".staged");
     opened.add(() -> PatientFiles.delete(copy));
     Files.write(copy, in.readNBytes(MAX_TABLE_BYTES));
-    TableRows rows = TableRows.openWith(new DatasetFile(copy, path.file()), folder, choice.column());
+    TableRows rows =
+        TableRows.openWith(new DatasetFile(copy, path.file()), folder, choice.column());
     opened.add(0, rows);
     return rows;
   }

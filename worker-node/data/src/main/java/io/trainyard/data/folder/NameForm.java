@@ -1,12 +1,12 @@
 package io.trainyard.data.folder;
 
-import java.net.URLDecoder;
 import io.trainyard.data.archive.ArchivePath;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.text.Normalizer;
-import java.util.regex.Pattern;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** How the cells of a table name files. The earlier forms tell more files apart. */
 enum NameForm {

@@ -1,46 +1,46 @@
 package io.trainyard.data.folder;
 
-import java.io.EOFException;
-import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse.Fit;
-import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.contract.model.PictureUse.Invert;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
-import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.archive.SplitName;
-import io.trainyard.data.tags.TagSurvey;
-import io.trainyard.data.picture.folder.UnpackedSizeLimit;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.picture.folder.UnpackedSizeLimit;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.tags.TagSurvey;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
-import io.trainyard.contract.error.ErrorCode;
-import java.nio.file.Files;
 import java.util.HashMap;
-import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
-import java.io.InputStream;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Set;
-import java.util.stream.Stream;
-import io.trainyard.contract.error.TrainyardException;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the files of an archive in the order of a table that lists them, with its columns. Files
@@ -62,7 +62,8 @@ public final class NewFiles {
   }
 
   /** Takes the classes of the model. */
-  public NewFiles(UntrustedZipFile zip, FileKind kind, List<String> classes, ItemSink sink) throws IOException {
+  public NewFiles(UntrustedZipFile zip, FileKind kind, List<String> classes, ItemSink sink)
+      throws IOException {
     this.zip = zip;
     this.kind = kind;
     this.sink = sink;
@@ -76,8 +77,17 @@ public final class NewFiles {
         });
   }
 
-  /** For models that take each file as one item. Empty, and adds nothing, unless a table lists them. */
-  public static Optional<String> readListed(DatasetFile file, FileKind kind, Path scratch, List<String> classes, ItemPreparer preparer, ItemSink sink) throws IOException {
+  /**
+   * For models that take each file as one item. Empty, and adds nothing, unless a table lists them.
+   */
+  public static Optional<String> readListed(
+      DatasetFile file,
+      FileKind kind,
+      Path scratch,
+      List<String> classes,
+      ItemPreparer preparer,
+      ItemSink sink)
+      throws IOException {
     if (!UntrustedZipFile.startsLikeOne(file)) {
       return Optional.empty();
     }
@@ -85,16 +95,22 @@ public final class NewFiles {
       UnpackedSizeLimit limit = new UnpackedSizeLimit(file, Files.size(file.path()));
       Answerer whole =
           (name, entry, row) ->
-              sink.addIndependent(name, row.apply(List.of(name)), entry.getSize(), () -> preparer.start(item(zip, entry, limit)));
+              sink.addIndependent(
+                  name,
+                  row.apply(List.of(name)),
+                  entry.getSize(),
+                  () -> preparer.start(item(zip, entry, limit)));
       return new NewFiles(zip, kind, classes, sink).byTable(scratch, List.of("file"), whole);
     }
   }
 
-  private static Item item(UntrustedZipFile zip, ZipEntry entry, UnpackedSizeLimit limit) throws IOException {
+  private static Item item(UntrustedZipFile zip, ZipEntry entry, UnpackedSizeLimit limit)
+      throws IOException {
     try (InputStream in = zip.open(entry)) {
       return new Item.Picture(limit.unpack(in, entry.getSize(), false), Invert.AUTO, Fit.AUTO);
     } catch (UnreadablePictureException | ZipException | EOFException e) {
-      throw new TrainyardException(ErrorCode.INVALID_ITEM, "The file cannot be unpacked: " + e.getMessage() + ".", e);
+      throw new TrainyardException(
+          ErrorCode.INVALID_ITEM, "The file cannot be unpacked: " + e.getMessage() + ".", e);
     }
   }
 
@@ -105,25 +121,41 @@ public final class NewFiles {
     }
     files.keySet().forEach(layout::add);
     layout.interpret();
-    boolean labelled = files.keySet().stream().flatMap(path -> layout.find(path).className().stream()).anyMatch(classes::contains);
-    sink.begin(labelled ? joined(own, List.of("label")) : own, labelled ? new ItemSink.LabelColumn("label", own.size()) : null);
+    boolean labelled =
+        files.keySet().stream()
+            .flatMap(path -> layout.find(path).className().stream())
+            .anyMatch(classes::contains);
+    sink.begin(
+        labelled ? joined(own, List.of("label")) : own,
+        labelled ? new ItemSink.LabelColumn("label", own.size()) : null);
     for (var file : files.entrySet()) {
-      List<String> label = labelled ? List.of(layout.find(file.getKey()).className().orElse("")) : List.of();
+      List<String> label =
+          labelled ? List.of(layout.find(file.getKey()).className().orElse("")) : List.of();
       answerer.answer(file.getKey().whole(), file.getValue(), cells -> joined(cells, label));
     }
   }
 
   /** Returns a note about the table; empty, and adds nothing, unless one lists the files. */
-  public Optional<String> byTable(Path scratch, List<String> own, Answerer answerer) throws IOException {
+  public Optional<String> byTable(Path scratch, List<String> own, Answerer answerer)
+      throws IOException {
     if (files.isEmpty() || !sink.takesListings()) {
       return Optional.empty();
     }
     FileNames names = new FileNames(files.size());
-    files.keySet().forEach(path -> names.add(path, new SplitAndClass(DestinationSplit.TEST, Optional.empty()), kind));
+    files
+        .keySet()
+        .forEach(
+            path ->
+                names.add(path, new SplitAndClass(DestinationSplit.TEST, Optional.empty()), kind));
     try (Listings tables = Listings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
       // Saved answers list the files, too.
-      List<Listing> all = tables.ofFiles().stream().filter(one -> one.find("prediction") < 0).toList();
-      Optional<Listing> chosen = all.stream().min(Comparator.comparing(one -> !one.split().equals(Optional.of(DestinationSplit.TEST))));
+      List<Listing> all =
+          tables.ofFiles().stream().filter(one -> one.find("prediction") < 0).toList();
+      Optional<Listing> chosen =
+          all.stream()
+              .min(
+                  Comparator.comparing(
+                      one -> !one.split().equals(Optional.of(DestinationSplit.TEST))));
       if (chosen.isPresent()) {
         answer(chosen.get(), all, own, answerer);
       }
@@ -131,27 +163,39 @@ public final class NewFiles {
     }
   }
 
-  private void answer(Listing table, List<Listing> all, List<String> own, Answerer answerer) throws IOException {
+  private void answer(Listing table, List<Listing> all, List<String> own, Answerer answerer)
+      throws IOException {
     int[] kept = IntStream.range(0, own.size()).filter(at -> table.find(own.get(at)) < 0).toArray();
     UnaryOperator<List<String>> added = cells -> IntStream.of(kept).mapToObj(cells::get).toList();
     sink.begin(joined(table.rows().columns(), added.apply(own)), labelColumn(table));
     Map<String, ArchivePath> named = named(table);
     Set<ArchivePath> unlisted = new LinkedHashSet<>(files.keySet());
-    table.rows().forEach(
-        row -> {
-          ArchivePath file = named.get(table.nameIn(row));
-          if (file == null) {
-            sink.add(table.written(row), joined(row, Collections.nCopies(kept.length, "")), NewFiles::missing);
-          } else {
-            answerer.answer(file.whole(), Objects.requireNonNull(files.get(file)), cells -> joined(row, added.apply(cells)));
-          }
-        });
+    table
+        .rows()
+        .forEach(
+            row -> {
+              ArchivePath file = named.get(table.nameIn(row));
+              if (file == null) {
+                sink.add(
+                    table.written(row),
+                    joined(row, Collections.nCopies(kept.length, "")),
+                    NewFiles::missing);
+              } else {
+                answerer.answer(
+                    file.whole(),
+                    Objects.requireNonNull(files.get(file)),
+                    cells -> joined(row, added.apply(cells)));
+              }
+            });
     for (Listing other : all) {
       Map<String, ArchivePath> its = named(other);
       other.rows().forEach(row -> unlisted.remove(its.get(other.nameIn(row))));
     }
     for (ArchivePath file : unlisted) {
-      answerer.answer(file.whole(), Objects.requireNonNull(files.get(file)), cells -> joined(table.rowOf(file), added.apply(cells)));
+      answerer.answer(
+          file.whole(),
+          Objects.requireNonNull(files.get(file)),
+          cells -> joined(table.rowOf(file), added.apply(cells)));
     }
     sink.flush();
   }
@@ -160,8 +204,12 @@ public final class NewFiles {
   private Map<String, ArchivePath> named(Listing table) {
     Map<String, ArchivePath> named = new HashMap<>();
     for (ArchivePath file : files.keySet()) {
-      boolean ofSplit = table.split().isPresent() && file.folders().stream().map(SplitName::of).anyMatch(table.split()::equals);
-      table.namesOf(file).forEach(name -> named.merge(name, file, (first, later) -> ofSplit ? later : first));
+      boolean ofSplit =
+          table.split().isPresent()
+              && file.folders().stream().map(SplitName::of).anyMatch(table.split()::equals);
+      table
+          .namesOf(file)
+          .forEach(name -> named.merge(name, file, (first, later) -> ofSplit ? later : first));
     }
     return named;
   }

@@ -1,8 +1,6 @@
 package io.trainyard.data.kind;
 
-import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
@@ -42,5 +40,4 @@ public record Upload(
   public Upload with(UploadOptions other) {
     return new Upload(sentAs, file, test, other, folder, limits);
   }
-
 }

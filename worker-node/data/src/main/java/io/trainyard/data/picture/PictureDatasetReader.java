@@ -1,14 +1,10 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.folder.FileKind;
-import io.trainyard.data.folder.FileStaging;
-import java.nio.file.Files;
-import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.dataset.DatasetFault;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.converter.HeifConverter;
-import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.PictureStaging.Fitted;
 import io.trainyard.data.picture.file.HeifPictures;
@@ -16,21 +12,17 @@ import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.staging.DatasetCheck;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a zip archive of pictures. Files that are not valid pictures are left out and reported.
@@ -82,11 +74,13 @@ public final class PictureDatasetReader {
   /** Takes the classes of the training pictures if these are the test pictures. */
   private void read(DatasetFile file, @Nullable List<String> classes) throws IOException {
     long bytes = Files.size(file.path());
-    try (PictureArchive archive = new PictureArchive(files.open(file, FileKind.PICTURES, classes), bytes)) {
+    try (PictureArchive archive =
+        new PictureArchive(files.open(file, FileKind.PICTURES, classes), bytes)) {
       if (classes == null) {
         pictures.prepareFor(archive).ifPresent(files.notes()::add);
       }
-      PictureBatches<Optional<Fitted>> batches = new PictureBatches<>(pictures::batchSize, this::fit, this::add, this::leaveOut);
+      PictureBatches<Optional<Fitted>> batches =
+          new PictureBatches<>(pictures::batchSize, this::fit, this::add, this::leaveOut);
       files.notes().addAll(archive.forEach(batches));
       batches.finish();
     }
@@ -114,7 +108,8 @@ public final class PictureDatasetReader {
   }
 
   private void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
-    files.faults().add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
+    files
+        .faults()
+        .add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
   }
-
 }

@@ -1,14 +1,14 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.folder.FileKind;
-import io.trainyard.data.folder.NewFiles;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.NewFiles;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.Item;
@@ -53,12 +53,16 @@ final class PictureItemPreparer implements ItemPreparer {
   }
 
   @Override
-  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink) throws IOException {
-    return List.of(NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink).orElseThrow(PictureItemPreparer::noTable));
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
+      throws IOException {
+    return List.of(
+        NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink)
+            .orElseThrow(PictureItemPreparer::noTable));
   }
 
   private static TrainyardException noTable() {
-    return TrainyardException.of(ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.FILES_NOT_LISTED));
+    return TrainyardException.of(
+        ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.FILES_NOT_LISTED));
   }
 
   @Override

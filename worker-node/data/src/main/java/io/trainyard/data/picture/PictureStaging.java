@@ -1,43 +1,30 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.archive.SplitAndClass;
-import java.util.function.Function;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.split.SplitChoice;
-import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.staging.StagedPool;
-import io.trainyard.data.table.NumberedItems;
-import io.trainyard.data.table.StagedNumberLabels;
-import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Brings pictures to one size, stages them, and finds out how they are prepared. */
@@ -124,10 +111,19 @@ final class PictureStaging {
     if (scaled > 0 && options.size() == null) {
       files.notes().add(ImportNote.PICTURES_SCALED.sentence(scaled, staging.items(), used));
     }
-    ItemShape shape = options.grey() ? ItemShape.of(used.rows(), used.columns()) : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
+    ItemShape shape =
+        options.grey()
+            ? ItemShape.of(used.rows(), used.columns())
+            : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
     FileStaging.Staged staged = files.split(shape.size(), List.of());
-    Function<StagedItems, IndexedItems> items = some -> withoutUnusedChannels(files.asNumbers(some, shape, NumberFormat.BYTE));
-    return files.toDataset(staged, DatasetManifest.IMAGE_CLASSIFICATION, items, preparation(items.apply(staged.training()), staged), FileStaging.Columns.NONE);
+    Function<StagedItems, IndexedItems> items =
+        some -> withoutUnusedChannels(files.asNumbers(some, shape, NumberFormat.BYTE));
+    return files.toDataset(
+        staged,
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        items,
+        preparation(items.apply(staged.training()), staged),
+        FileStaging.Columns.NONE);
   }
 
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */

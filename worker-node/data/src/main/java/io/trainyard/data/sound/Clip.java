@@ -10,4 +10,5 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
  * @param group from a table beside it; 0 without one
  * @param peak the size of its largest sample
  */
-record Clip(ArchivePath path, DestinationSplit split, String label, long group, int samples, float peak) {}
+record Clip(
+    ArchivePath path, DestinationSplit split, String label, long group, int samples, float peak) {}

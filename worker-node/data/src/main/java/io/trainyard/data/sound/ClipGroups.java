@@ -1,29 +1,19 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.data.item.SeedMixer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.item.SplitAssignment;
-import io.trainyard.data.split.EqualItems;
-import io.trainyard.data.split.Groups;
-import io.trainyard.data.split.SplitChoice;
-import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetCheck;
-import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Keeps the pieces of a file, and the clips of a speaker, in one split. */
 final class ClipGroups {
@@ -40,7 +30,9 @@ final class ClipGroups {
     this.clips = clips;
     this.classes = classes;
     this.speakers = detects ? Speakers.of(clips, classes).orElse(List.of()) : List.of();
-    clips.stream().filter(clip -> clip.split() == DestinationSplit.TRAINING).forEach(clip -> trainingFiles.merge(stratum(clip), 1, Integer::sum));
+    clips.stream()
+        .filter(clip -> clip.split() == DestinationSplit.TRAINING)
+        .forEach(clip -> trainingFiles.merge(stratum(clip), 1, Integer::sum));
   }
 
   boolean hasSpeakers() {
@@ -54,12 +46,16 @@ final class ClipGroups {
       return clip.group();
     }
     String speaker = speakers.isEmpty() ? "" : speakers.get(index);
-    return speaker.isEmpty() ? -1L - index : speaker.chars().asLongStream().reduce(1, SeedMixer::mix);
+    return speaker.isEmpty()
+        ? -1L - index
+        : speaker.chars().asLongStream().reduce(1, SeedMixer::mix);
   }
 
   /** One long recording for each class is a common start, and must be usable. */
   private boolean isApart(Clip clip) {
-    return clip.group() == 0 && clip.split() == DestinationSplit.TRAINING && trainingFiles.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
+    return clip.group() == 0
+        && clip.split() == DestinationSplit.TRAINING
+        && trainingFiles.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
   }
 
   /** Takes how many items each clip has given. */
@@ -68,8 +64,15 @@ final class ClipGroups {
         IntStream.range(0, pieces.length)
             .filter(i -> pieces[i] > 1 && isApart(clips.get(i)))
             .limit(1)
-            .mapToObj(i -> DataWarning.of(ImportNote.PIECES_APART, Map.of(), Speakers.MIN_GROUPS, clips.get(i).path().toString()));
-    return Stream.concat(hasSpeakers() ? Stream.of(speakerWarning()) : Stream.empty(), apart).toList();
+            .mapToObj(
+                i ->
+                    DataWarning.of(
+                        ImportNote.PIECES_APART,
+                        Map.of(),
+                        Speakers.MIN_GROUPS,
+                        clips.get(i).path().toString()));
+    return Stream.concat(hasSpeakers() ? Stream.of(speakerWarning()) : Stream.empty(), apart)
+        .toList();
   }
 
   private String stratum(Clip clip) {

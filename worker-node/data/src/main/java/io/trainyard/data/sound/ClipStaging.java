@@ -1,27 +1,16 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.kind.DatasetKind;
-import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.split.SplitChoice;
-import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetCheck;
-import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.staging.StagedItemSource;
-import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.table.NumberedItems;
-import io.trainyard.data.table.StagedNumberLabels;
-import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,7 +37,11 @@ final class ClipStaging {
     this.files = files;
     this.decoded = decoded;
     clips = decoded.clips();
-    groups = new ClipGroups(clips, files.labelKind() == LabelKind.CLASSES, !files.hasGroups() && options.group() == null);
+    groups =
+        new ClipGroups(
+            clips,
+            files.labelKind() == LabelKind.CLASSES,
+            !files.hasGroups() && options.group() == null);
     int samples = ClipWindows.choose(clips.stream().mapToInt(Clip::samples));
     length = samples;
     cut = clips.stream().filter(clip -> clip.samples() > samples).count();
@@ -78,9 +71,11 @@ final class ClipStaging {
   private void add(Clip clip, long group, long from, float[] piece) throws IOException {
     ByteBuffer item = ByteBuffer.allocate(length * Float.BYTES);
     item.asFloatBuffer().put(piece);
-    List<String> times = List.of(ClipWindows.seconds(from), ClipWindows.seconds(from + piece.length));
+    List<String> times =
+        List.of(ClipWindows.seconds(from), ClipWindows.seconds(from + piece.length));
     ItemOrigin origin = new ItemOrigin(clip.path().whole(), 0, cut > 0 ? times : List.of());
-    files.add(new SplitAndClass(clip.split(), Optional.of(clip.label()), group), item.array(), origin);
+    files.add(
+        new SplitAndClass(clip.split(), Optional.of(clip.label()), group), item.array(), origin);
   }
 
   ParsedDataset toDataset() throws IOException {
@@ -91,7 +86,8 @@ final class ClipStaging {
     files.replaceDeeperFolders(groups.hasSpeakers() ? null : ImportNote.DEEPER_CLIPS);
     files.notes().addAll(notes());
     files.warnings().addAll(groups.warnings(pieces));
-    FileStaging.Staged staged = files.split(length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of());
+    FileStaging.Staged staged =
+        files.split(length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of());
     return files.toDataset(
         staged,
         DatasetKind.SOUND.key(),

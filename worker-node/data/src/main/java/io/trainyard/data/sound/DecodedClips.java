@@ -1,24 +1,18 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.data.folder.FileStaging;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.folder.LabelledArchive;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.sound.file.SoundFile;
 import io.trainyard.data.sound.file.UnreadableSoundException;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.Closeable;
 import java.io.IOException;
@@ -32,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +89,9 @@ final class DecodedClips implements Closeable {
   void read() throws IOException {
     read(upload.file(), null);
     if (upload.test().isPresent()) {
-      read(upload.test().get(), all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList());
+      read(
+          upload.test().get(),
+          all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList());
     }
     LeftOutFiles cutOff = new LeftOutFiles("", "");
     for (Decoding clip : all) {
@@ -110,7 +105,9 @@ final class DecodedClips implements Closeable {
       }
     }
     if (cutOff.count() > 0) {
-      files.notes().add(ImportNote.CLIPS_CUT_OFF.sentence(cutOff.count(), readable.size(), cutOff.first()));
+      files
+          .notes()
+          .add(ImportNote.CLIPS_CUT_OFF.sentence(cutOff.count(), readable.size(), cutOff.first()));
     }
     if (readable.isEmpty()) {
       throw files.noneReadable("clips");
@@ -121,7 +118,12 @@ final class DecodedClips implements Closeable {
   private void read(DatasetFile file, @Nullable List<String> classes) throws IOException {
     try (LabelledArchive archive = files.open(file, ClipFiles.kindIn(file), classes)) {
       int first = all.size();
-      files.notes().addAll(archive.forEach((path, place, entry) -> all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
+      files
+          .notes()
+          .addAll(
+              archive.forEach(
+                  (path, place, entry) ->
+                      all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
       List<Decoding> added = all.subList(first, all.size());
       boolean cancelled =
           ComputeThreads.shared()

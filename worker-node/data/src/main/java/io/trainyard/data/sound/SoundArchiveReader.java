@@ -1,12 +1,12 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.sound.SoundNames;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.ItemStaging;
@@ -81,7 +81,8 @@ public final class SoundArchiveReader implements DataReader {
     }
     LabelChoice label = LabelChoice.of(upload.options());
     ItemStaging staging = upload.openStaging();
-    FileStaging files = new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
+    FileStaging files =
+        new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
     try (DecodedClips clips = new DecodedClips(upload, files)) {
       clips.read();
       return new ClipStaging(files, clips, upload.options()).toDataset();

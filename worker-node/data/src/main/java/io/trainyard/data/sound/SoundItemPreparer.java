@@ -1,9 +1,7 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.data.folder.NewFiles;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import static io.trainyard.data.sound.ClipWindows.seconds;
+
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SoundPreparation;
@@ -16,9 +14,8 @@ import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.NewFiles;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
@@ -41,9 +38,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts sound files, or their samples, for one request. */
@@ -193,9 +190,11 @@ final class SoundItemPreparer implements ItemPreparer {
     return notes();
   }
 
-  private void readArchive(UntrustedZipFile zip, Path scratch, List<String> classes, ItemSink sink) throws IOException {
+  private void readArchive(UntrustedZipFile zip, Path scratch, List<String> classes, ItemSink sink)
+      throws IOException {
     NewFiles clips = new NewFiles(zip, ClipFiles.kindIn(zip.file()), classes, sink);
-    NewFiles.Answerer windows = (file, entry, row) -> answer(file, row, () -> zip.open(entry), sink);
+    NewFiles.Answerer windows =
+        (file, entry, row) -> answer(file, row, () -> zip.open(entry), sink);
     Optional<String> listed = clips.byTable(scratch, COLUMNS, windows);
     listed.ifPresent(notes::add);
     if (listed.isEmpty()) {
@@ -204,7 +203,8 @@ final class SoundItemPreparer implements ItemPreparer {
   }
 
   /** Adds an item for each window of a file, and one without an answer if it cannot be read. */
-  private void answer(String file, UnaryOperator<List<String>> row, SoundFile.Source source, ItemSink sink)
+  private void answer(
+      String file, UnaryOperator<List<String>> row, SoundFile.Source source, ItemSink sink)
       throws IOException {
     WindowStream windows =
         new WindowStream(

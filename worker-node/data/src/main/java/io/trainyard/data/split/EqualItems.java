@@ -91,7 +91,11 @@ public final class EqualItems {
     int test = pool.firstTest();
     List<DataWarning> warnings = new ArrayList<>();
     warning(copies, 0, test, item -> groups[item] != item, harmless).ifPresent(warnings::add);
-    IntPredicate otherClass = item -> groups[item] != item && (pool.label(groups[item]) != pool.label(item) || !pool.tagsOf(groups[item]).equals(pool.tagsOf(item)));
+    IntPredicate otherClass =
+        item ->
+            groups[item] != item
+                && (pool.label(groups[item]) != pool.label(item)
+                    || !pool.tagsOf(groups[item]).equals(pool.tagsOf(item)));
     warning(ImportNote.EQUAL_ITEMS_OTHER_CLASS, 0, pool.size(), otherClass, harmless)
         .ifPresent(warnings::add);
     warning(ImportNote.EQUAL_ITEMS_TESTED, test, pool.size(), item -> groups[item] < test, harmless)

@@ -1,15 +1,15 @@
 package io.trainyard.data.split;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.StagedPool;
-import io.trainyard.contract.dataset.DataWarning;
 import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import io.trainyard.contract.codec.Words;
-import io.trainyard.data.item.SeedMixer;
-import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** Groups of items as an array that names, for each item, the first item of its group. */
@@ -56,14 +56,26 @@ public final class Groups {
   }
 
   /** Warns of the items of a given test set whose ids in a column other items have, too. */
-  public static Optional<DataWarning> tested(StagedPool pool, int[] ids, String column) throws IOException {
-    int[] known = IntStream.range(pool.firstTest(), pool.size()).filter(item -> ids[item] < pool.firstTest()).toArray();
+  public static Optional<DataWarning> tested(StagedPool pool, int[] ids, String column)
+      throws IOException {
+    int[] known =
+        IntStream.range(pool.firstTest(), pool.size())
+            .filter(item -> ids[item] < pool.firstTest())
+            .toArray();
     if (known.length == 0) {
       return Optional.empty();
     }
     ItemOrigin example = pool.origin(known[0]);
-    String place = Words.printable(example.file()) + (example.line() == 0 ? "" : ":" + example.line());
-    return Optional.of(DataWarning.of(ImportNote.IDS_TESTED, Map.of(), known.length, pool.size() - pool.firstTest(), Words.printable(column), place));
+    String place =
+        Words.printable(example.file()) + (example.line() == 0 ? "" : ":" + example.line());
+    return Optional.of(
+        DataWarning.of(
+            ImportNote.IDS_TESTED,
+            Map.of(),
+            known.length,
+            pool.size() - pool.firstTest(),
+            Words.printable(column),
+            place));
   }
 
   /** The number of items of each group, at its first item; 0 at the others. */

@@ -84,7 +84,8 @@ public final class ItemStaging implements AutoCloseable {
   }
 
   /** The same for items that may have tags. */
-  public StagedPool pool(int itemBytes, boolean numberLabel, StagedPool.@Nullable Tags tags) throws IOException {
+  public StagedPool pool(int itemBytes, boolean numberLabel, StagedPool.@Nullable Tags tags)
+      throws IOException {
     List<StagedItems> items = new ArrayList<>();
     List<OriginFile> origins = new ArrayList<>();
     for (DestinationSplit split : DestinationSplit.values()) {

@@ -1,14 +1,15 @@
 package io.trainyard.data.staging;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The staged items of an upload under one numbering: first those that are still to be split, then a
@@ -20,17 +21,25 @@ import java.util.List;
  * @param tags those of each item, if they are the label; all items are then of one class
  */
 public record StagedPool(
-    List<StagedItems> parts, List<OriginFile> origins, List<String> classes, boolean numberLabel, @Nullable Tags tags) {
+    List<StagedItems> parts,
+    List<OriginFile> origins,
+    List<String> classes,
+    boolean numberLabel,
+    @Nullable Tags tags) {
+  private static final List<DestinationSplit> SPLITS =
+      List.of(DestinationSplit.TRAINING, DestinationSplit.VALIDATION, DestinationSplit.TEST);
+
   /** Gives the tags of the items of each split. */
   @FunctionalInterface
   public interface Tags {
-    Set<String> of(ItemStaging.DestinationSplit split, int item);
+    Set<String> of(DestinationSplit split, int item);
   }
 
   /** Empty for other labels. */
   public Set<String> tagsOf(int item) {
-    return tags == null ? Set.of() : tags.of(ItemStaging.DestinationSplit.values()[partOf(item)], indexOf(item));
+    return tags == null ? Set.of() : tags.of(SPLITS.get(partOf(item)), indexOf(item));
   }
+
   public int size() {
     return Math.addExact(firstTest(), items(2));
   }

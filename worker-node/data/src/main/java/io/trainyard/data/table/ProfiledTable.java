@@ -205,7 +205,9 @@ public record ProfiledTable(
 
   /** The names as the file has them: empty for a column without one. */
   public List<String> header() {
-    return IntStream.range(0, layout.width()).mapToObj(at -> layout.header() && layout.unnamed().get(at) ? "" : layout.names().get(at)).toList();
+    return IntStream.range(0, layout.width())
+        .mapToObj(at -> layout.header() && layout.unnamed().get(at) ? "" : layout.names().get(at))
+        .toList();
   }
 
   /** Another table that stands for the same file. Its first row has the names of its columns. */

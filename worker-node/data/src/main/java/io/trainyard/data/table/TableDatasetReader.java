@@ -1,7 +1,7 @@
 package io.trainyard.data.table;
 
-import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.LabelKind;
@@ -93,8 +93,9 @@ public final class TableDatasetReader {
         return new TableDatasetReader(options, folder, staging, null).read(table, test);
       }
       try (TagTable form = new TagTable(table, options, folder)) {
+        ProfiledTable plain = form.plain(table);
         ParsedDataset read =
-            new TableDatasetReader(form.applyTo(options), folder, staging, form).read(form.plain(table), test);
+            new TableDatasetReader(form.applyTo(options), folder, staging, form).read(plain, test);
         for (DataWarning note : form.notes()) {
           read = read.with(note);
         }
@@ -253,7 +254,9 @@ public final class TableDatasetReader {
     StagedItems training = staging.trainingItems(rowBytes);
     Optional<StagedItems> test = staging.testItems(rowBytes);
     SplitChoice choice =
-        new SplitChoice(staging.pool(rowBytes, label.isNumberLabel(), tags == null ? null : tags.ofItems()), staging.holdOut());
+        new SplitChoice(
+            staging.pool(rowBytes, label.isNumberLabel(), tags == null ? null : tags.ofItems()),
+            staging.holdOut());
     Arrangement arrangement = arranging.arrange(staging, choice, inputs);
     NumberLabel number =
         label.isNumberLabel()

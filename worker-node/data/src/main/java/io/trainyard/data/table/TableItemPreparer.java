@@ -1,9 +1,5 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.folder.FileKind;
-import io.trainyard.data.folder.NewFiles;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.CodedReason;
@@ -11,6 +7,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.folder.NewFiles;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
@@ -27,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, or the values of their cells, for one request. */
@@ -80,7 +80,9 @@ final class TableItemPreparer implements ItemPreparer {
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
     Optional<String> listed =
-        preparation.hasOnlyOneText() ? NewFiles.readListed(file, FileKind.TEXTS, scratch, classes, this, sink) : Optional.empty();
+        preparation.hasOnlyOneText()
+            ? NewFiles.readListed(file, FileKind.TEXTS, scratch, classes, this, sink)
+            : Optional.empty();
     if (listed.isPresent()) {
       return Stream.concat(listed.stream(), notes().stream()).toList();
     }

@@ -1,6 +1,5 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.table.file.TableText;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.LabelKind;
@@ -17,6 +16,7 @@ import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.SkippedRows;
+import io.trainyard.data.table.file.TableText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

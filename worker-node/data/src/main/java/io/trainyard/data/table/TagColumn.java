@@ -1,18 +1,17 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.table.column.ColumnProfile;
-import io.trainyard.data.tags.FlagColumns;
-import java.util.ArrayList;
-import java.util.Objects;
 import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.UnclearLabelException;
+import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +25,11 @@ final class TagColumn {
    * @param added the label that a preview shows for the latter, and that a client may send back
    */
   static List<TagSurvey> find(ProfiledTable table, UploadOptions options, String added) {
-    List<TagSurvey> all = table.layout().names().stream().map(name -> survey(table, name, options)).toList();
+    List<TagSurvey> all =
+        table.layout().names().stream().map(name -> survey(table, name, options)).toList();
     String label = Objects.requireNonNullElse(options.label(), "");
-    List<TagSurvey> flags = label.equals(added) ? FlagColumns.among(all) : FlagColumns.named(label, all);
+    List<TagSurvey> flags =
+        label.equals(added) ? FlagColumns.among(all) : FlagColumns.named(label, all);
     if (!flags.isEmpty() && table.layout().find(List.of(label))[0] < 0) {
       return flags;
     }

@@ -1,31 +1,33 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.tags.FlagColumns;
-import io.trainyard.data.table.leak.RepeatedIds;
-import io.trainyard.data.item.SeedMixer;
-import io.trainyard.data.tags.TagCells;
-import io.trainyard.data.tags.TagSurvey;
-import java.util.ArrayList;
-import java.io.Closeable;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.io.IOException;
 import io.trainyard.contract.dataset.ImportNote;
-import java.util.stream.IntStream;
-import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.table.leak.RepeatedIds;
+import io.trainyard.data.tags.FlagColumns;
+import io.trainyard.data.tags.TagCells;
+import io.trainyard.data.tags.TagSurvey;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import io.trainyard.contract.dataset.TagLabel;
-import java.util.function.ToLongFunction;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
-import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.codec.Words;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A table with all tags of an item in one cell. Tables with a column or a row for each tag are
@@ -40,6 +42,10 @@ final class TagTable implements Closeable {
   private final TagLabel label;
   private final boolean joinsRows;
   private final List<ProfiledTable> written = new ArrayList<>();
+
+  /** They stay in the table, so that the other columns keep their numbers. */
+  private final Set<String> leftOut = new TreeSet<>();
+
   private final List<DataWarning> notes = new ArrayList<>();
 
   /** Throws INVALID_DATASET unless it is clear where the tags are. */
@@ -50,7 +56,8 @@ final class TagTable implements Closeable {
     TagSurvey first = columns.get(0);
     this.label = columns.size() > 1 ? new TagLabel(added, TagLabel.JOINER) : first.label();
     this.joinsRows = columns.size() == 1 && table.layout().header() && !first.hasLists();
-    (columns.size() > 1 ? Optional.of(FlagColumns.note(columns)) : first.note()).ifPresent(notes::add);
+    (columns.size() > 1 ? Optional.of(FlagColumns.note(columns)) : first.note())
+        .ifPresent(notes::add);
   }
 
   TagLabel label() {
@@ -61,13 +68,13 @@ final class TagTable implements Closeable {
     return notes;
   }
 
-  /** Names the label. Flags stay in the table, so that the other columns keep their numbers. */
+  /** Names the label, and leaves out the columns that give it away. Call {@link #plain} first. */
   UploadOptions applyTo(UploadOptions options) {
     Map<String, String> fields = options.fields();
     fields.put("label", label.column());
-    if (columns.size() > 1) {
+    if (!leftOut.isEmpty()) {
       Map<String, ColumnUse> uses = new TreeMap<>(options.columnUses());
-      columns.forEach(flag -> uses.put(flag.column(), ColumnUse.LEFT_OUT));
+      leftOut.forEach(column -> uses.put(column, ColumnUse.LEFT_OUT));
       fields.put("columnUses", Json.text(uses));
     }
     return UploadOptions.of(fields);
@@ -75,12 +82,23 @@ final class TagTable implements Closeable {
 
   /** For the training table, and for that of the test. */
   ProfiledTable plain(ProfiledTable given) throws IOException {
-    ProfiledTable table = given.withUnlabelledRows(Math.max(columns.size(), (int) given.header().stream().filter(name -> isAbout(name, columns.get(0).column())).count()));
+    ProfiledTable table =
+        given.withUnlabelledRows(
+            Math.max(
+                columns.size(),
+                (int)
+                    given.header().stream()
+                        .filter(name -> isAbout(name, columns.get(0).column()))
+                        .count()));
     List<String> names = table.layout().names();
     int column = table.layout().find(List.of(columns.get(0).column()))[0];
     if (column >= 0 && columns.size() > 1) {
+      columns.forEach(flag -> leftOut.add(flag.column()));
       Function<List<String>, String> tags = FlagColumns.reader(columns, names);
-      return rewritten(table, with(table.header(), names.size(), label.column()), row -> with(row, names.size(), tags.apply(row)));
+      return rewritten(
+          table,
+          with(table.header(), names.size(), label.column()),
+          row -> with(row, names.size(), tags.apply(row)));
     }
     return column >= 0 && joinsRows ? withRowsJoined(table, column) : table;
   }
@@ -92,25 +110,45 @@ final class TagTable implements Closeable {
     boolean[] several = {false};
     table.forEach(
         row -> {
-          String own = String.join(TagLabel.JOINER, TagCells.parse(row.get(column), label.separator())).intern();
+          String own =
+              String.join(TagLabel.JOINER, TagCells.parse(row.get(column), label.separator()))
+                  .intern();
           String all = tags.merge(item.applyAsLong(row), own, TagCells::union);
           several[0] |= !all.equals(own);
         });
     if (!several[0]) {
       return table;
     }
-    notes.add(DataWarning.of(ImportNote.TAGS_IN_ROWS, Map.of("tagSeparator", TagLabel.JOINER), Words.printable(label.column()), table.profiles().get(column).cells(), tags.size()));
+    table.header().stream()
+        .filter(
+            name ->
+                !name.isEmpty() && !name.equals(label.column()) && isAbout(name, label.column()))
+        .forEach(leftOut::add);
+    notes.add(
+        DataWarning.of(
+            ImportNote.TAGS_IN_ROWS,
+            Map.of("tagSeparator", TagLabel.JOINER),
+            Words.printable(label.column()),
+            table.profiles().get(column).cells(),
+            tags.size()));
     return rewritten(
         table,
         table.header(),
-        row -> Optional.ofNullable(tags.remove(item.applyAsLong(row))).map(all -> with(row, column, all)).orElse(List.of()));
+        row ->
+            Optional.ofNullable(tags.remove(item.applyAsLong(row)))
+                .map(all -> with(row, column, all))
+                .orElse(List.of()));
   }
 
   /** A hash of a row without its tag, the id of that tag, and a counter of the rows. */
   private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column) {
     List<String> names = table.header();
-    int[] own = IntStream.range(0, names.size()).filter(at -> !isAbout(names.get(at), names.get(column))).toArray();
-    return row -> IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
+    int[] own =
+        IntStream.range(0, names.size())
+            .filter(at -> !isAbout(names.get(at), names.get(column)))
+            .toArray();
+    return row ->
+        IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
   }
 
   /** Whether a column is that of the tags, has their ids, or has no name and so counts the rows. */
@@ -120,7 +158,9 @@ final class TagTable implements Closeable {
   }
 
   /** An empty row is left out. */
-  private ProfiledTable rewritten(ProfiledTable table, List<String> names, UnaryOperator<List<String>> change) throws IOException {
+  private ProfiledTable rewritten(
+      ProfiledTable table, List<String> names, UnaryOperator<List<String>> change)
+      throws IOException {
     ProfiledTable other =
         table.rewritten(
             folder,
@@ -139,7 +179,9 @@ final class TagTable implements Closeable {
   }
 
   private static List<String> with(List<String> row, int column, String cell) {
-    return IntStream.range(0, Math.max(row.size(), column + 1)).mapToObj(at -> at == column ? cell : row.get(at)).toList();
+    return IntStream.range(0, Math.max(row.size(), column + 1))
+        .mapToObj(at -> at == column ? cell : row.get(at))
+        .toList();
   }
 
   @Override

@@ -1,29 +1,29 @@
 package io.trainyard.data.table;
 
-import java.io.EOFException;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.kind.DataReader;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.folder.LabelledArchive;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.cell.TextCells;
-import io.trainyard.data.table.file.TextFile;
 import io.trainyard.data.table.column.TextLengths;
-import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.kind.Upload;
-import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.data.table.file.TextFile;
+import java.io.EOFException;
 import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import io.trainyard.contract.error.ReasonCode;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
@@ -40,7 +40,10 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
   public boolean recognises(Upload upload) throws IOException {
     long[] surplus = {0};
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      zip.forEach((path, entry) -> surplus[0] += path.ending().equals("txt") ? 1 : isPicture(path) ? -TEXTS_PER_PICTURE : 0);
+      zip.forEach(
+          (path, entry) ->
+              surplus[0] +=
+                  path.ending().equals("txt") ? 1 : isPicture(path) ? -TEXTS_PER_PICTURE : 0);
     }
     return surplus[0] > 1;
   }
@@ -54,7 +57,8 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
   public ParsedDataset read(Upload upload) throws IOException {
     LabelChoice label = LabelChoice.of(upload.options());
     ItemStaging staging = upload.openStaging();
-    FileStaging files = new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
+    FileStaging files =
+        new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
     try (LabelledArchive training = files.open(upload.file(), FileKind.TEXTS, null)) {
       if (besideSounds && !training.hasClassFolders()) {
         throw DatasetErrors.invalidFile(ReasonCode.TEXTS_WITHOUT_CLASSES, upload.file().name());
@@ -62,7 +66,8 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
       TextStaging texts = new TextStaging(files, width(training));
       addAll(training, files, texts);
       if (upload.test().isPresent()) {
-        try (LabelledArchive test = files.open(upload.test().get(), FileKind.TEXTS, staging.classes().sortedNames())) {
+        try (LabelledArchive test =
+            files.open(upload.test().get(), FileKind.TEXTS, staging.classes().sortedNames())) {
           addAll(test, files, texts);
         }
       }
@@ -78,11 +83,16 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
     TextLengths lengths = new TextLengths();
     // The second reading reports the faults.
     DatasetFaults unreported = new DatasetFaults();
-    List<String> unused = archive.forEach((path, place, entry) -> unpack(archive, path, entry, unreported).ifPresent(text -> lengths.add(text.text(), 1)));
+    List<String> unused =
+        archive.forEach(
+            (path, place, entry) ->
+                unpack(archive, path, entry, unreported)
+                    .ifPresent(text -> lengths.add(text.text(), 1)));
     return lengths.width();
   }
 
-  private static void addAll(LabelledArchive archive, FileStaging files, TextStaging texts) throws IOException {
+  private static void addAll(LabelledArchive archive, FileStaging files, TextStaging texts)
+      throws IOException {
     LabelledArchive.Visitor add =
         (path, place, entry) -> {
           Optional<TextFile> text = unpack(archive, path, entry, files.faults());
@@ -94,7 +104,9 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
   }
 
   /** Returns empty after it added a fault. */
-  private static Optional<TextFile> unpack(LabelledArchive archive, ArchivePath path, ZipEntry entry, DatasetFaults faults) throws IOException {
+  private static Optional<TextFile> unpack(
+      LabelledArchive archive, ArchivePath path, ZipEntry entry, DatasetFaults faults)
+      throws IOException {
     ImportNote fault;
     try (InputStream in = archive.zip().open(entry)) {
       Optional<TextFile> file = TextFile.read(path.toString(), in);

@@ -1,25 +1,25 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.table.cell.TextCells;
-import io.trainyard.data.table.file.TextFile;
-import io.trainyard.data.item.TextSlots;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetManifest;
-import java.util.HashSet;
-import java.io.IOException;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.file.TextFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
-import io.trainyard.contract.dataset.TablePreparation;
+import org.jspecify.annotations.Nullable;
 
 /** Stages texts from files as the rows of a table with one column. Not thread-safe. */
 public final class TextStaging {
@@ -56,10 +56,12 @@ public final class TextStaging {
     Optional.ofNullable(firstDoubt).ifPresent(files.notes()::add);
     files.notes().addAll(texts.warnings());
     FileStaging.Staged staged = files.split(texts.bytes(), List.of());
-    String label = staged.tags() != null ? staged.tags().column() : staged.number() == null ? CLASS : "number";
+    String label =
+        staged.tags() != null ? staged.tags().column() : staged.number() == null ? CLASS : "number";
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(staged.training(), staged.arrangement().splits(), List.of(), List.of(), texts),
+            TrainingStatistics.inputs(
+                staged.training(), staged.arrangement().splits(), List.of(), List.of(), texts),
             List.of(TEXT, label),
             /* header= */ true,
             label,
@@ -69,12 +71,24 @@ public final class TextStaging {
             staged.tags());
     CategoryRenumbering trained = new CategoryRenumbering(preparation, List.of());
     int counted = (int) Math.min(ColumnPreview.MAX_COUNTED, items);
-    ColumnPreview column = new ColumnPreview(TEXT, ColumnUse.CATEGORY, null, 0, counted, List.of(), null, null, preparation.texts().get(0).example(), true);
+    ColumnPreview column =
+        new ColumnPreview(
+            TEXT,
+            ColumnUse.CATEGORY,
+            null,
+            0,
+            counted,
+            List.of(),
+            null,
+            null,
+            preparation.texts().get(0).example(),
+            true);
     return files.toDataset(
         staged,
         DatasetManifest.TABULAR_CLASSIFICATION,
         some -> new TableItemSource(some, trained),
         preparation,
-        new FileStaging.Columns(preparation.features(), preparation.learnedColumns(), samples, List.of(column)));
+        new FileStaging.Columns(
+            preparation.features(), preparation.learnedColumns(), samples, List.of(column)));
   }
 }

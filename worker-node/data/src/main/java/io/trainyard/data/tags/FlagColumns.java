@@ -1,18 +1,18 @@
 package io.trainyard.data.tags;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.table.cell.YesNoCells;
 import java.util.Collection;
-import java.util.stream.Collectors;
-import io.trainyard.contract.dataset.DataWarning;
-import java.util.function.Function;
-import io.trainyard.contract.internal.text.GapWords;
-import io.trainyard.contract.dataset.ImportNote;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.codec.Words;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Columns that each say whether an item has one label, which is the name of the column. */
 public final class FlagColumns {
@@ -27,13 +27,15 @@ public final class FlagColumns {
     int from = 0;
     for (int at = 0; at < columns.size(); at++) {
       Collection<String> cells = columns.get(at).cells();
-      if (!cells.stream().allMatch(FlagColumns::isFlag) || cells.stream().allMatch(FlagColumns::isSet)) {
+      if (!cells.stream().allMatch(FlagColumns::isFlag)
+          || cells.stream().allMatch(FlagColumns::isSet)) {
         from = at + 1;
       } else if (at + 1 - from >= best.size()) {
         best = columns.subList(from, at + 1);
       }
     }
-    long used = best.stream().filter(one -> one.cells().stream().anyMatch(FlagColumns::isSet)).count();
+    long used =
+        best.stream().filter(one -> one.cells().stream().anyMatch(FlagColumns::isSet)).count();
     return used > 1 ? best : List.of();
   }
 
@@ -42,7 +44,8 @@ public final class FlagColumns {
     List<String> names = List.of(label.split(",", -1));
     List<TagSurvey> found =
         columns.stream()
-            .filter(one -> names.stream().map(String::strip).anyMatch(one.column()::equalsIgnoreCase))
+            .filter(
+                one -> names.stream().map(String::strip).anyMatch(one.column()::equalsIgnoreCase))
             .filter(one -> one.cells().stream().allMatch(FlagColumns::isFlag))
             .toList();
     return found.size() == names.size() && found.size() > 1 ? found : List.of();
@@ -65,7 +68,10 @@ public final class FlagColumns {
 
   static boolean isFlag(String cell) {
     String text = cell.strip();
-    return isSet(text) || YesNoCells.parse(text) == 0 || UNSET.matcher(text).matches() || GapWords.isCertain(text);
+    return isSet(text)
+        || YesNoCells.parse(text) == 0
+        || UNSET.matcher(text).matches()
+        || GapWords.isCertain(text);
   }
 
   static boolean isSet(String cell) {

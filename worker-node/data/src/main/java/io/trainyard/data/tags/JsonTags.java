@@ -1,21 +1,24 @@
 package io.trainyard.data.tags;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+
 /** The tags in the JSON of labelling tools, such as {"choices": ["red"]} or [{"name": "red"}]. */
 final class JsonTags {
   private static final Pattern START = Pattern.compile("(\\[\\s*)?\\{\\s*[\"'][^\"']*[\"']\\s*:");
-  private static final List<String> FIELDS = List.of("choices", "labels", "taxonomy", "tags", "name", "label");
+  private static final List<String> FIELDS =
+      List.of("choices", "labels", "taxonomy", "tags", "name", "label");
 
   /** Python prints its dictionaries with single quotes. */
-  private static final ObjectMapper READER = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
+  private static final ObjectMapper READER =
+      JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
   private JsonTags() {}
 
@@ -26,7 +29,10 @@ final class JsonTags {
     }
     List<String> tags = new ArrayList<>();
     try {
-      add(READER.readTree(cell.replaceAll(": True\\b", ": true").replaceAll(": (False|None)\\b", ": false")), tags);
+      add(
+          READER.readTree(
+              cell.replaceAll(": True\\b", ": true").replaceAll(": (False|None)\\b", ": false")),
+          tags);
     } catch (JsonProcessingException notJson) {
       return Optional.empty();
     }
@@ -39,7 +45,9 @@ final class JsonTags {
       add(node.path(field.get()), tags);
     } else if (node.isObject()) {
       // Such as {"red": true, "big": 0.0}.
-      node.properties().stream().filter(one -> one.getValue().asDouble() >= 0.5).forEach(one -> tags.add(one.getKey()));
+      node.properties().stream()
+          .filter(one -> one.getValue().asDouble() >= 0.5)
+          .forEach(one -> tags.add(one.getKey()));
     } else if (node.isArray()) {
       node.forEach(inner -> add(inner, tags));
     } else if (!node.isNull()) {

@@ -1,7 +1,5 @@
 package io.trainyard.data.tags;
 
-import io.trainyard.data.staging.StagedPool;
-import java.util.stream.Collectors;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TagLabel;
@@ -14,11 +12,13 @@ import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedPool;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -96,7 +96,11 @@ public final class StagedTags {
   public StagedPool.Tags ofItems() {
     List<String> names = numbering.sortedNames();
     int[] positions = numbering.sortedPositions();
-    return (split, item) -> part(split).tagsOf(item).mapToObj(tag -> names.get(positions[tag])).collect(Collectors.toSet());
+    return (split, item) ->
+        part(split)
+            .tagsOf(item)
+            .mapToObj(tag -> names.get(positions[tag]))
+            .collect(Collectors.toSet());
   }
 
   private String column() {

@@ -1,14 +1,14 @@
 package io.trainyard.data.tags;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.text.GapWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Splits a cell such as red|big, "red, big" or ['red', 'big'] into its tags. */
 public final class TagCells {
@@ -48,7 +48,10 @@ public final class TagCells {
     }
     if (separator.isEmpty() && isVector(text)) {
       List<String> flags = flags(text);
-      return IntStream.range(0, flags.size()).filter(at -> FlagColumns.isSet(flags.get(at))).mapToObj(Integer::toString).toList();
+      return IntStream.range(0, flags.size())
+          .filter(at -> FlagColumns.isSet(flags.get(at)))
+          .mapToObj(Integer::toString)
+          .toList();
     }
     if (isList(text)) {
       String list = text.substring(text.startsWith("c(") ? 2 : 1, text.length() - 1);
@@ -59,7 +62,8 @@ public final class TagCells {
 
   /** Such as [0, 1, 0], or NumPy's [0. 1. 0.]. */
   static boolean isVector(String cell) {
-    return cell.matches("(?s)[\\[(].*\\S.*[])]") && flags(cell).stream().allMatch(FlagColumns::isFlag);
+    return cell.matches("(?s)[\\[(].*\\S.*[])]")
+        && flags(cell).stream().allMatch(FlagColumns::isFlag);
   }
 
   static List<String> flags(String vector) {
@@ -68,7 +72,9 @@ public final class TagCells {
 
   /** Of two texts of joined tags. */
   public static String union(String some, String others) {
-    return Stream.concat(split(some).stream(), split(others).stream()).distinct().collect(Collectors.joining(TagLabel.JOINER));
+    return Stream.concat(split(some).stream(), split(others).stream())
+        .distinct()
+        .collect(Collectors.joining(TagLabel.JOINER));
   }
 
   /** The reverse of joining tags with {@link TagLabel#JOINER}. */

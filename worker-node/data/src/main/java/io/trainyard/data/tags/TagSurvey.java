@@ -1,9 +1,7 @@
 package io.trainyard.data.tags;
 
-import io.trainyard.contract.dataset.DataWarning;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
@@ -18,10 +16,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What some cells of a column say about its tags.
@@ -47,7 +46,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
   private static final int STRAY = 20;
 
   /** These can also stand within one tag, so they are only proposed. */
-  private static final List<String> OTHER_MARKS = List.of("/", "+", "&", " and ", "_", "-", ":", ".");
+  private static final List<String> OTHER_MARKS =
+      List.of("/", "+", "&", " and ", "_", "-", ":", ".");
 
   /** No more tags have blanks between them, and no sentence is among them. */
   private static final Pattern WORDS = Pattern.compile("([^\\s\"]*[^\\s.!?:\"]( +|$)){0,20}");
@@ -78,7 +78,10 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
       return flags;
     }
     List<TagSurvey> best =
-        Stream.of(both, named, marked, looking).filter(some -> !some.isEmpty()).findFirst().orElse(all);
+        Stream.of(both, named, marked, looking)
+            .filter(some -> !some.isEmpty())
+            .findFirst()
+            .orElse(all);
     if (best.size() == 1) {
       return best;
     }
@@ -120,9 +123,11 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
 
   /** Lists of the numbers 0 and 1 that are tags themselves would not all have one length. */
   private boolean hasVectors() {
-    List<String> filled = cells.stream().map(String::strip).filter(cell -> !cell.isEmpty()).toList();
+    List<String> filled =
+        cells.stream().map(String::strip).filter(cell -> !cell.isEmpty()).toList();
     return filled.stream().allMatch(TagCells::isVector)
-        && filled.stream().allMatch(cell -> TagCells.flags(cell).size() > 1) && filled.stream().map(cell -> TagCells.flags(cell).size()).distinct().count() == 1;
+        && filled.stream().allMatch(cell -> TagCells.flags(cell).size() > 1)
+        && filled.stream().map(cell -> TagCells.flags(cell).size()).distinct().count() == 1;
   }
 
   private static boolean isNoStray(long cells, long others) {
@@ -179,12 +184,24 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
       return Optional.of(DataWarning.of(ImportNote.TAGS_BY_PLACE, Map.of(), name));
     }
     if (asked == null && separator.equals(" ")) {
-      return Optional.of(DataWarning.of(ImportNote.TAGS_BY_BLANKS, Map.of("tagSeparator", TagLabel.JOINER), name, example(" ")));
+      return Optional.of(
+          DataWarning.of(
+              ImportNote.TAGS_BY_BLANKS,
+              Map.of("tagSeparator", TagLabel.JOINER),
+              name,
+              example(" ")));
     }
     return OTHER_MARKS.stream()
         .filter(mark -> !hasLists() && combines(mark))
         .findFirst()
-        .map(mark -> DataWarning.of(ImportNote.TAGS_NOT_SPLIT, Map.of("tagSeparator", mark), name, example(mark), mark));
+        .map(
+            mark ->
+                DataWarning.of(
+                    ImportNote.TAGS_NOT_SPLIT,
+                    Map.of("tagSeparator", mark),
+                    name,
+                    example(mark),
+                    mark));
   }
 
   /** The note for a column that was read as classes. */

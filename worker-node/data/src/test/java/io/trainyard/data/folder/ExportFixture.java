@@ -1,31 +1,32 @@
 package io.trainyard.data.folder;
 
-import java.io.ByteArrayOutputStream;
-import java.util.stream.Collectors;
-import io.trainyard.data.DataKinds;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import java.nio.file.Files;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.trainyard.data.staging.ParsedDataset;
-import java.nio.file.Path;
-import io.trainyard.contract.internal.sound.PlainWav;
 import java.util.Random;
-import io.trainyard.data.staging.StagingLimits;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.trainyard.data.kind.Upload;
-import io.trainyard.contract.dataset.UploadOptions;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import javax.imageio.ImageIO;
-import java.awt.image.BufferedImage;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes archives of files with tables beside them, and reads them as an upload is read. */
@@ -59,7 +60,10 @@ abstract class ExportFixture {
   }
 
   void table(String name, String header, int rows, IntFunction<Object> row) {
-    String text = IntStream.range(0, rows).mapToObj(i -> row.apply(i) + "\n").collect(Collectors.joining("", header + "\n", ""));
+    String text =
+        IntStream.range(0, rows)
+            .mapToObj(i -> row.apply(i) + "\n")
+            .collect(Collectors.joining("", header + "\n", ""));
     files.put(name, text.getBytes(UTF_8));
   }
 
@@ -76,8 +80,18 @@ abstract class ExportFixture {
 
   /** Takes options such as label=rust. */
   ParsedDataset read(String... options) throws IOException {
-    Map<String, String> fields = Stream.of(options).map(one -> one.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    return DataKinds.read(new Upload(Upload.SentAs.ARCHIVE, archive(), Optional.empty(), UploadOptions.of(fields), folder, new StagingLimits(1 << 28, () -> {})));
+    Map<String, String> fields =
+        Stream.of(options)
+            .map(one -> one.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+    return DataKinds.read(
+        new Upload(
+            Upload.SentAs.ARCHIVE,
+            archive(),
+            Optional.empty(),
+            UploadOptions.of(fields),
+            folder,
+            new StagingLimits(1 << 28, () -> {})));
   }
 
   static List<String> codes(ParsedDataset dataset) {

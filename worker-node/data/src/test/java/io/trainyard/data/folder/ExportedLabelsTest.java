@@ -1,19 +1,20 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.dataset.ClassCount;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.util.List;
-import io.trainyard.data.staging.ParsedDataset;
-import java.util.Random;
-import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.dataset.TagLabel;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** Labels as Kaggle, Label Studio, Roboflow and Edge Impulse export them, for each kind of file. */
 class ExportedLabelsTest extends ExportFixture {
@@ -47,7 +48,7 @@ class ExportedLabelsTest extends ExportFixture {
 
     assertThat(read("label=rust").balance().names()).containsExactly("0", "1");
     assertThat(read("label=rust,scab").balance().names()).containsExactly("rust", "scab");
-    assertThatThrownBy(() -> read("label=mould")).hasMessageEndingWith("but id, healthy, rust, scab.");
+    assertThatThrownBy(() -> read("label=mould")).hasMessageEndingWith("but healthy, rust, scab.");
   }
 
   @ParameterizedTest
@@ -91,15 +92,20 @@ class ExportedLabelsTest extends ExportFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-    "/data/upload/1/6dc897af-leaf_%d.png",
-    "/data/local-files/?d=photos/leaf%%20(%d).png",
-    "https://example.org/a/leaf%%20(%d).png?signature=a/b",
-    "C:\\Users\\me\\leaf (%d).png"
-  })
+  @ValueSource(
+      strings = {
+        "/data/upload/1/6dc897af-leaf_%d.png",
+        "/data/local-files/?d=photos/leaf%%20(%d).png",
+        "https://example.org/a/leaf%%20(%d).png?signature=a/b",
+        "C:\\Users\\me\\leaf (%d).png"
+      })
   void pathsOfAnotherComputerFindTheirFiles(String path) throws IOException {
     add(9, i -> "images/leaf (" + i + ").png");
-    table("project-1.csv", "annotation_id,annotator,choice,id,image", 9, i -> i + ",1," + CLASSES.get(i % 3) + "," + i + "," + path.formatted(i));
+    table(
+        "project-1.csv",
+        "annotation_id,annotator,choice,id,image",
+        9,
+        i -> i + ",1," + CLASSES.get(i % 3) + "," + i + "," + path.formatted(i));
 
     assertThat(read().balance().names()).isEqualTo(CLASSES);
   }
@@ -107,7 +113,11 @@ class ExportedLabelsTest extends ExportFixture {
   @Test
   void theNumberOfATaskIsNotTakenForTheNameOfItsFile() throws IOException {
     add(9, i -> "images/" + i + ".png");
-    table("project-1.csv", "id,image,choice", 9, i -> i + ",/data/upload/1/6dc897af-" + (i + 1) % 9 + ".png," + CLASSES.get((i + 1) % 3));
+    table(
+        "project-1.csv",
+        "id,image,choice",
+        9,
+        i -> i + ",/data/upload/1/6dc897af-" + (i + 1) % 9 + ".png," + CLASSES.get((i + 1) % 3));
 
     assertThat(read().training().label(0)).isZero();
   }
@@ -115,7 +125,11 @@ class ExportedLabelsTest extends ExportFixture {
   @Test
   void aFileThatTheTableLacksDoesNotGetTheLabelOfANamesake() throws IOException {
     add(9, i -> "images/a/" + i + ".png");
-    table("labels.csv", "file,label", 9, i -> (i == 0 ? "b/" : "a/") + i + ".png," + CLASSES.get(i % 3));
+    table(
+        "labels.csv",
+        "file,label",
+        9,
+        i -> (i == 0 ? "b/" : "a/") + i + ".png," + CLASSES.get(i % 3));
 
     assertThat(read().items()).isEqualTo(8);
   }
@@ -129,7 +143,13 @@ class ExportedLabelsTest extends ExportFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"%s.%d.png", "%s.1a2b%dc.ingestion-7f6f-x.s1.wav", "%s_2026-03-01_12-00-%02d.wav", "%s-a%df9c.txt"})
+  @ValueSource(
+      strings = {
+        "%s.%d.png",
+        "%s.1a2b%dc.ingestion-7f6f-x.s1.wav",
+        "%s_2026-03-01_12-00-%02d.wav",
+        "%s-a%df9c.txt"
+      })
   void namesCanBeginWithTheirClass(String name) throws IOException {
     add(12, i -> "all/" + name.formatted(CLASSES.get(i % 3), i));
 
@@ -137,7 +157,11 @@ class ExportedLabelsTest extends ExportFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"Train_%d.png, Test_%d.png", "IMG_2026_%d_a.png, PXL_2026_%d_a.png", "a1_jpg.rf.%dx.png, a2_jpg.rf.%dx.png"})
+  @CsvSource({
+    "Train_%d.png, Test_%d.png",
+    "IMG_2026_%d_a.png, PXL_2026_%d_a.png",
+    "a1_jpg.rf.%dx.png, a2_jpg.rf.%dx.png"
+  })
   void splitsCamerasAndCopiesAreNoClasses(String one, String other) throws IOException {
     add(12, i -> "all/" + (i % 2 == 0 ? one : other).formatted(i));
 
@@ -157,8 +181,14 @@ class ExportedLabelsTest extends ExportFixture {
   void anyCellNamesAFileOrNone() {
     Random random = new Random(1);
     for (int i = 0; i < 2000; i++) {
-      String cell = random.ints(random.nextInt(12), 0, 12).mapToObj(at -> "/\\?d=%2f+.-ü".substring(at, at + 1)).collect(Collectors.joining());
-      assertThat(NameForm.values()).allSatisfy(form -> assertThat(form.ofCell(cell, FileKind.PICTURES)).doesNotContain("\\"));
+      String cell =
+          random
+              .ints(random.nextInt(12), 0, 12)
+              .mapToObj(at -> "/\\?d=%2f+.-ü".substring(at, at + 1))
+              .collect(Collectors.joining());
+      assertThat(NameForm.values())
+          .allSatisfy(
+              form -> assertThat(form.ofCell(cell, FileKind.PICTURES)).doesNotContain("\\"));
     }
   }
 }

@@ -26,7 +26,10 @@ class FileNameClassesTest {
     "cat.jpg, "
   })
   void findsTheClassBeforeTheNumber(String file, String expected) {
-    assertThat(new FileNameClasses(FileKind.PICTURES, FileNameClasses.NUMBERED).classOf(ArchivePath.parse(file)).orElse(null))
+    assertThat(
+            new FileNameClasses(FileKind.PICTURES, FileNameClasses.NUMBERED)
+                .classOf(ArchivePath.parse(file))
+                .orElse(null))
         .isEqualTo(expected);
   }
 

@@ -1,10 +1,11 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.error.CodedReason;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package io.trainyard.data.folder;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.item.SplitAssignment;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ListedGroupsTest extends ExportFixture {
   private static final int SLICES = 4;
@@ -18,12 +18,17 @@ class ListedGroupsTest extends ExportFixture {
 
   private void slices(String ending, String column, IntFunction<Object> cell) throws IOException {
     add(FILES, i -> "all/" + i + ending);
-    table("metadata.csv", "file,class," + column, FILES, i -> i + ending + "," + CLASSES.get(i / SLICES % 3) + "," + cell.apply(i));
+    table(
+        "metadata.csv",
+        "file,class," + column,
+        FILES,
+        i -> i + ending + "," + CLASSES.get(i / SLICES % 3) + "," + cell.apply(i));
   }
 
   private static boolean staysTogether(ParsedDataset dataset) {
     SplitAssignment splits = dataset.arrangement().splits();
-    return IntStream.range(0, FILES).allMatch(i -> splits.splitOf(i) == splits.splitOf(i - i % SLICES));
+    return IntStream.range(0, FILES)
+        .allMatch(i -> splits.splitOf(i) == splits.splitOf(i - i % SLICES));
   }
 
   @ParameterizedTest
@@ -44,14 +49,19 @@ class ListedGroupsTest extends ExportFixture {
 
     assertThat(staysTogether(read())).isFalse();
     assertThat(staysTogether(read("group=WIDTH"))).isTrue();
-    assertThatThrownBy(() -> read("group=height")).hasMessageContaining("have the column \"height\"");
+    assertThatThrownBy(() -> read("group=height"))
+        .hasMessageContaining("have the column \"height\"");
     assertThatThrownBy(() -> read("group=file", "split=time")).hasMessageContaining("Only a table");
   }
 
   @Test
   void theIdsOfTheClassesAreNoGroups() throws IOException {
     add(FILES, i -> "all/" + i + ".png");
-    table("metadata.csv", "file,class,classID", FILES, i -> i + ".png,c" + i / SLICES + "," + i / SLICES);
+    table(
+        "metadata.csv",
+        "file,class,classID",
+        FILES,
+        i -> i + ".png,c" + i / SLICES + "," + i / SLICES);
 
     assertThat(codes(read())).isEmpty();
   }
@@ -66,7 +76,14 @@ class ListedGroupsTest extends ExportFixture {
 
   @Test
   void anIdInAGivenTestSetAndInTheTrainingIsWarnedOf() throws IOException {
-    add(FILES, i -> (i % SLICES == 0 ? "test/" : "train/") + CLASSES.get(i / SLICES % 3) + "/" + i + ".png");
+    add(
+        FILES,
+        i ->
+            (i % SLICES == 0 ? "test/" : "train/")
+                + CLASSES.get(i / SLICES % 3)
+                + "/"
+                + i
+                + ".png");
     table("metadata.csv", "file,patient_id", FILES, i -> i + ".png,P" + i / SLICES);
 
     assertThat(codes(read())).contains("IDS_TESTED");
@@ -74,7 +91,16 @@ class ListedGroupsTest extends ExportFixture {
 
   @Test
   void theSegmentsOfARecordingStayTogether() throws IOException {
-    add(FILES, i -> "all/" + CLASSES.get(i / SLICES % 3) + ".1a2b" + i / SLICES + "c.s" + i % SLICES + ".wav");
+    add(
+        FILES,
+        i ->
+            "all/"
+                + CLASSES.get(i / SLICES % 3)
+                + ".1a2b"
+                + i / SLICES
+                + "c.s"
+                + i % SLICES
+                + ".wav");
 
     ParsedDataset dataset = read();
 

@@ -1,19 +1,19 @@
 package io.trainyard.data.folder;
 
-import java.util.ArrayList;
-import io.trainyard.data.DataKinds;
-import java.io.IOException;
-import io.trainyard.data.kind.ItemSink;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.data.staging.ParsedDataset;
-import org.junit.jupiter.api.Test;
-import io.trainyard.contract.error.TrainyardException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewFilesTest extends ExportFixture implements ItemSink {
   private final List<String> rows = new ArrayList<>();
@@ -25,7 +25,10 @@ class NewFilesTest extends ExportFixture implements ItemSink {
     files.clear();
     add(4, i -> "new/n" + i + ending);
     tables.run();
-    List<String> unused = DataKinds.of(trained).preparer(trained.training().itemShape()).read(archive(), folder, CLASSES, this);
+    List<String> unused =
+        DataKinds.of(trained)
+            .preparer(trained.training().itemShape())
+            .read(archive(), folder, CLASSES, this);
   }
 
   @ParameterizedTest
@@ -39,12 +42,20 @@ class NewFilesTest extends ExportFixture implements ItemSink {
         });
 
     assertThat(rows)
-        .containsExactly("site,id,file", "a,n2,new/n2" + ending, "b,gone,: No file has this name.", "c,n1,new/n1" + ending, ",new/n3" + ending + ",new/n3" + ending);
+        .containsExactly(
+            "site,id,file",
+            "a,n2,new/n2" + ending,
+            "b,gone,: No file has this name.",
+            "c,n1,new/n1" + ending,
+            ",new/n3" + ending + ",new/n3" + ending);
   }
 
   @Test
   void clipsKeepTheirWindowsAndATableCanHaveTheirClasses() throws IOException {
-    predict(".wav", () -> table("list.csv", "file,class", 4, i -> "n" + (3 - i) + ".wav," + CLASSES.get(i % 3)));
+    predict(
+        ".wav",
+        () ->
+            table("list.csv", "file,class", 4, i -> "n" + (3 - i) + ".wav," + CLASSES.get(i % 3)));
 
     assertThat(rows).hasSize(5).startsWith("file,class,from,to", "n3.wav,healthy,0,0.25");
     assertThat(label).isEqualTo(new LabelColumn("class", 1));
@@ -84,7 +95,8 @@ class NewFilesTest extends ExportFixture implements ItemSink {
   }
 
   @Override
-  public void addIndependent(String name, List<String> cells, long bytes, IndependentItem item) throws IOException {
+  public void addIndependent(String name, List<String> cells, long bytes, IndependentItem item)
+      throws IOException {
     add(name, cells, item.start());
   }
 

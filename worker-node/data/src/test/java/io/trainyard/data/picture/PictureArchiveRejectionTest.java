@@ -129,6 +129,6 @@ class PictureArchiveRejectionTest extends PictureReaderFixture {
   void rejectsASingleClass() {
     assertRejected(
         new PictureArchiveBuilder().some("red", 9, Color.RED).zip(),
-        "put them into one folder for each class");
+        "Put them into one folder for each class");
   }
 }

@@ -76,7 +76,7 @@ class TaggedPicturesTest extends PictureReaderFixture {
   @Test
   void tagsNeedATableOfTheseFiles() {
     assertThatThrownBy(() -> read(listed("other.png,sea\n"), TAGS))
-        .hasMessageContaining("has no tags to predict");
+        .hasMessageContaining("other.png");
   }
 
   @Test

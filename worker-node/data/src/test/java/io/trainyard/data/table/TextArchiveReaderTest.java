@@ -1,14 +1,14 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.kind.Upload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,7 +66,13 @@ class TextArchiveReaderTest {
   }
 
   private Upload upload(Map<String, String> options) throws IOException {
-    return new Upload(Upload.SentAs.ARCHIVE, archive(), Optional.empty(), UploadOptions.of(options), tables.folder(), TableFixture.limits());
+    return new Upload(
+        Upload.SentAs.ARCHIVE,
+        archive(),
+        Optional.empty(),
+        UploadOptions.of(options),
+        tables.folder(),
+        TableFixture.limits());
   }
 
   @Test
@@ -113,7 +119,8 @@ class TextArchiveReaderTest {
       assertThat(TableFixture.texts(read.training())).hasSize(8).startsWith("This is text 0");
       assertThat(read.validation().orElseThrow().items()).isEqualTo(2);
       assertThat(read.testItems()).isEqualTo(4);
-      assertThat(read.warnings()).containsExactly("1 file that is no text was left out: all/LICENSE.");
+      assertThat(read.warnings())
+          .containsExactly("1 file that is no text was left out: all/LICENSE.");
     }
   }
 

@@ -1,7 +1,7 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.JudgedAnswer;
@@ -37,7 +37,8 @@ record Evidence(
     return new Evidence(estimate.withRare(rare), answers, estimator);
   }
 
-  private static Optional<Evidence> chosen(FinishedTraining training, List<JudgedAnswer> all, double gain) {
+  private static Optional<Evidence> chosen(
+      FinishedTraining training, List<JudgedAnswer> all, double gain) {
     Estimator estimator = new Estimator(training::groupOf, training.judge());
     if (training.job().learnsTest()) {
       return Optional.of(new Evidence(some -> estimator.ofFolds(some, gain), all));
@@ -74,14 +75,15 @@ record Evidence(
       return estimate;
     }
     TrainingJob job = training.job();
-    Estimate cautious = new CautiousEstimate(
-            training.judge(),
-            estimator,
-            place -> job.groups().position(place.split(), place.index()),
-            split -> job.split(split).items(),
-            heldOut(training),
-            answers.stream().allMatch(one -> job.isApart(one.position().split())))
-        .of(changes);
+    Estimate cautious =
+        new CautiousEstimate(
+                training.judge(),
+                estimator,
+                place -> job.groups().position(place.split(), place.index()),
+                split -> job.split(split).items(),
+                heldOut(training),
+                answers.stream().allMatch(one -> job.isApart(one.position().split())))
+            .of(changes);
     // What flatters the accuracy also flatters the figures of the rare class.
     return cautious.changed() == null ? cautious.withRare(estimate.rare()) : cautious;
   }

@@ -1,12 +1,12 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Judge;
@@ -72,7 +72,9 @@ final class Findings {
     tooFewEpochs().ifPresent(found::add);
     if (proposes || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
       // The verdict rests on a proposed threshold, so that must not be among those that are cut.
-      judge.rareLabelMissed(evidence.answers(), evidence.estimate()).ifPresent(one -> found.add(proposes ? 0 : found.size(), one));
+      judge
+          .rareLabelMissed(evidence.answers(), evidence.estimate())
+          .ifPresent(one -> found.add(proposes ? 0 : found.size(), one));
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {

@@ -1,9 +1,9 @@
 package io.trainyard.engine.targets;
 
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Interval;
@@ -53,13 +53,23 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
         .filter(one -> isRare(one) && isMissed(one))
-        .filter(one -> threshold != null || Interval.ofShare((double) one.correct() / one.items(), (double) one.items()).high() < estimate.value())
+        .filter(
+            one ->
+                threshold != null
+                    || Interval.ofShare((double) one.correct() / one.items(), (double) one.items())
+                            .high()
+                        < estimate.value())
         .max(Comparator.comparingLong(one -> one.items() - one.correct()))
-        .map(one -> new Object[] {Words.printable(one.name()), (int) one.items(), (int) one.correct()})
+        .map(
+            one ->
+                new Object[] {Words.printable(one.name()), (int) one.items(), (int) one.correct()})
         .map(
             values ->
                 threshold == null
-                    ? FindingCode.RARE_CLASS_MISSED.with(Remedy.cloneWith(Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")), values)
+                    ? FindingCode.RARE_CLASS_MISSED.with(
+                        Remedy.cloneWith(
+                            Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
+                        values)
                     : FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(threshold), values));
   }
 

@@ -1,7 +1,5 @@
 package io.trainyard.engine.targets;
 
-import java.util.function.ToIntFunction;
-import io.trainyard.contract.score.RareClass;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -13,6 +11,7 @@ import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.engine.targets.JudgedAnswer.OfClass;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,7 +137,8 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   }
 
   @Override
-  public @Nullable RareClass rareClass(List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
+  public @Nullable RareClass rareClass(
+      List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
     return new RareClasses(findings(answers), groupOf).find();
   }
 

@@ -1,17 +1,17 @@
 package io.trainyard.engine.targets;
 
-import java.util.function.ToIntFunction;
-import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ThresholdCurve;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,8 @@ public interface Judge {
   }
 
   /** For the verdict; the items of one group are not independent. */
-  default @Nullable RareClass rareClass(List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
+  default @Nullable RareClass rareClass(
+      List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
     return null;
   }
 

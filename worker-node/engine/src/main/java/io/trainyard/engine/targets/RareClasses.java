@@ -4,7 +4,6 @@ import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.engine.targets.JudgedAnswer.OfClass;
-import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +22,20 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
 
   /** Null without such a class, or if the answers do not clearly tell it from the others. */
   @Nullable RareClass find() {
-    int[] rare = IntStream.range(0, all.classes().size()).filter(i -> all.isRare(all.classes().get(i))).toArray();
+    int[] rare =
+        IntStream.range(0, all.classes().size())
+            .filter(i -> all.isRare(all.classes().get(i)))
+            .toArray();
     if (rare.length != 1 || all.classes().get(rare[0]).items() < FEWEST_ITEMS) {
       return null;
     }
     ClassFigures own = all.classes().get(rare[0]);
     RareClass asItIs =
-        new RareClass(own.name(), (double) own.correct() / own.items(), (double) own.correct() / Math.max(1, own.predicted()), null);
+        new RareClass(
+            own.name(),
+            (double) own.correct() / own.items(),
+            (double) own.correct() / Math.max(1, own.predicted()),
+            null);
     if (all.classes().size() > 2) {
       return all.followsTheLabels() ? asItIs : null;
     }
@@ -51,11 +57,12 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
   }
 
   private double groups(int label) {
-    return (double) all.answers().stream()
-        .filter(one -> one.actual() == label)
-        .map(OfClass::position)
-        .mapToInt(groupOf)
-        .distinct()
-        .count();
+    return (double)
+        all.answers().stream()
+            .filter(one -> one.actual() == label)
+            .map(OfClass::position)
+            .mapToInt(groupOf)
+            .distinct()
+            .count();
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.engine.targets;
 
-import java.math.MathContext;
-import java.math.BigDecimal;
 import io.trainyard.contract.score.ThresholdCurve;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -70,17 +70,21 @@ final class Thresholds {
   }
 
   /**
-   * The mean probability. If the answers are calibrated, it is the share of the class, and gives the
-   * best balanced accuracy. No label chooses it, so its figures are not flattered.
+   * The mean probability. If the answers are calibrated, it is the share of the class, and gives
+   * the best balanced accuracy. No label chooses it, so its figures are not flattered.
    */
   double proposed() {
-    double mean = DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond)).average().orElseThrow();
+    double mean =
+        DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond))
+            .average()
+            .orElseThrow();
     return rounded(Math.max(LEAST_PROPOSED, Math.min(1 - LEAST_PROPOSED, mean)));
   }
 
   /** Two digits of the distance from 0 or 1, so that a user can type it: 0.045, or 0.955. */
   private static double rounded(double threshold) {
-    BigDecimal distance = BigDecimal.valueOf(Math.min(threshold, 1 - threshold)).round(new MathContext(2));
+    BigDecimal distance =
+        BigDecimal.valueOf(Math.min(threshold, 1 - threshold)).round(new MathContext(2));
     return (threshold < 0.5 ? distance : BigDecimal.ONE.subtract(distance)).doubleValue();
   }
 

@@ -1,12 +1,11 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.trainyard.engine.train;
 
-import java.util.stream.DoubleStream;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.Map;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -40,7 +40,9 @@ record MemberChoice(int stage, float boosted, float forest) {
     MemberChoice equal = new MemberChoice(stage, 1f / 3, 1f / 3);
     double[][] products = equal.products(items, counts);
     // Kish's effective number of items, which a rare class keeps small.
-    double effective = Math.pow(DoubleStream.of(counts).sum(), 2) / DoubleStream.of(counts).map(one -> one * one).sum();
+    double effective =
+        Math.pow(DoubleStream.of(counts).sum(), 2)
+            / DoubleStream.of(counts).map(one -> one * one).sum();
     double price = items.isEmpty() ? 1 : CAUTION * equal.error(products) / effective;
     return IntStream.rangeClosed(0, STEPS)
         .boxed()
@@ -57,8 +59,11 @@ record MemberChoice(int stage, float boosted, float forest) {
 
   private static double[] weightsOf(List<MemberAnswers> items, boolean balanced) {
     Function<MemberAnswers, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
-    Map<Double, Long> sizes = items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
-    return items.stream().mapToDouble(item -> (double) items.size() / sizes.getOrDefault(label.apply(item), 1L)).toArray();
+    Map<Double, Long> sizes =
+        items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
+    return items.stream()
+        .mapToDouble(item -> (double) items.size() / sizes.getOrDefault(label.apply(item), 1L))
+        .toArray();
   }
 
   /** In the order of {@link MemberAnswers#at}. */

@@ -112,7 +112,8 @@ public record TreeBlend(
   private MemberChoice choice(int fold, List<MemberAnswers> unlearned) {
     boolean single = folds() == 1;
     return MemberChoice.of(
-        unlearned.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(), ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
+        unlearned.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
+        ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
   }
 
   private AddedTrees chosen(int fold, MemberChoice choice) {

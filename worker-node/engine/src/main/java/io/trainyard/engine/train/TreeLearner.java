@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.threads.ComputeThreads;

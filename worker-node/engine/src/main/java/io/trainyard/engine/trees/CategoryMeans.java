@@ -1,8 +1,8 @@
 package io.trainyard.engine.trees;
 
-import java.util.stream.IntStream;
 import io.trainyard.data.item.SeedMixer;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Target encoding: for each value of a category, how far the mean of one output is from that of all
@@ -49,11 +49,16 @@ final class CategoryMeans {
     double all = Arrays.stream(deviations).map(one -> one * one).average().orElseThrow();
     double unexplained =
         IntStream.range(0, valueOf.length)
-            .mapToDouble(row -> deviations[row] - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), LEAST_SMOOTHING)))
+            .mapToDouble(
+                row ->
+                    deviations[row]
+                        - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), LEAST_SMOOTHING)))
             .map(error -> error * error)
             .average()
             .orElseThrow();
-    return unexplained >= all ? MOST_SMOOTHING : Math.max(LEAST_SMOOTHING, Math.min(MOST_SMOOTHING, unexplained / (all - unexplained)));
+    return unexplained >= all
+        ? MOST_SMOOTHING
+        : Math.max(LEAST_SMOOTHING, Math.min(MOST_SMOOTHING, unexplained / (all - unexplained)));
   }
 
   /** Without the row's own part of the rows, or its label would be among its inputs. */

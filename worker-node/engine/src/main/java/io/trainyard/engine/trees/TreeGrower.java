@@ -1,6 +1,5 @@
 package io.trainyard.engine.trees;
 
-import java.util.SplittableRandom;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.targets.Target;
@@ -8,6 +7,7 @@ import io.trainyard.engine.vectors.Vectors;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -49,7 +49,8 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     library.set("base_margin", repeated(start, rows.rows()));
     // Without their start, the trees answer as if all classes were equally frequent. Weights would
     // make them memorise the few rare rows.
-    TreesBuilder trees = new TreesBuilder(rows, balanced ? new float[start.length] : start, classes);
+    TreesBuilder trees =
+        new TreesBuilder(rows, balanced ? new float[start.length] : start, classes);
     try (XgBoost.Booster booster = library.booster(settings.of(TreeKind.BOOSTED, seed))) {
       for (int round = 0; round < settings.trees(TreeKind.BOOSTED); round++) {
         booster.grow();

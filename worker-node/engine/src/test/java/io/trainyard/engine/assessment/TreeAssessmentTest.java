@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.item.Split;
@@ -120,6 +121,27 @@ class TreeAssessmentTest {
 
     assertThat(sample.learning(1, 0.001).sizes(600, 100).assess().members().get(2).value())
         .isGreaterThan(0.95);
+  }
+
+  @Test
+  void balancedClassWeightsActOnTheTreesToo() throws IOException {
+    SampleTraining.Items twoRare =
+        (numbers, random) -> {
+          int label = Math.max(0, random.nextInt(20) - 17);
+          numbers[label] += 1.2f;
+          return label;
+        };
+    SampleTraining sample =
+        SampleTraining.table(4, 3, twoRare).with(WITH_TREES).learning(3, 0.01).sizes(900, 200);
+
+    List<ClassFigures> plain = sample.assess().classes();
+    List<ClassFigures> balanced =
+        sample.with(Map.of("classWeights", "balanced")).assess().classes();
+
+    for (int rare : List.of(1, 2)) {
+      assertThat(plain.get(rare).recall()).isLessThan(0.4);
+      assertThat(balanced.get(rare).recall()).isGreaterThan(0.5);
+    }
   }
 
   @Test

@@ -1,18 +1,17 @@
 package io.trainyard.engine.targets;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.RareClass;
+import io.trainyard.data.item.Split;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import io.trainyard.contract.score.RareClass;
-import io.trainyard.data.item.Split;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RareClassesTest {
   private static final List<String> NAMES = List.of("a", "b");
@@ -24,7 +23,8 @@ class RareClassesTest {
     List<JudgedAnswer> all = new ArrayList<>();
     for (int item = 0; item < 4000; item++) {
       float chance = (float) (1 / (1 + Math.exp(-mean - spread * random.nextGaussian())));
-      float[] answer = rare == 1 ? new float[] {1 - chance, chance} : new float[] {chance, 1 - chance};
+      float[] answer =
+          rare == 1 ? new float[] {1 - chance, chance} : new float[] {chance, 1 - chance};
       double label = random.nextDouble() < chance ? rare : 1 - rare;
       all.add(JUDGE.judge(new Position(Split.TEST, item), new double[] {label}, answer));
     }
@@ -32,7 +32,9 @@ class RareClassesTest {
   }
 
   private static Estimate estimate(List<JudgedAnswer> answers) {
-    return JUDGE.estimate(answers, answers.size()).withRare(JUDGE.rareClass(answers, place -> (int) place.index()));
+    return JUDGE
+        .estimate(answers, answers.size())
+        .withRare(JUDGE.rareClass(answers, place -> (int) place.index()));
   }
 
   @ParameterizedTest
@@ -46,23 +48,40 @@ class RareClassesTest {
     double threshold = Objects.requireNonNull(found.threshold());
     assertThat(threshold).isBetween(near - 0.01, near + 0.01);
     assertThat(estimate.beatsBaseline()).isTrue();
-    assertThat(estimate.sentence()).matches("With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \"" + name + "\"; 1 in \\d alarms is true.*");
-    assertThat(Objects.requireNonNull(JUDGE.curve(answers)).nearest(threshold).recall()).isEqualTo(found.recall());
-    assertThat(JUDGE.rareLabelMissed(answers, estimate).orElseThrow().remedy().command("r")).contains("trainyard model threshold r " + threshold);
+    assertThat(estimate.sentence())
+        .matches(
+            "With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \""
+                + name
+                + "\"; 1 in \\d alarms is true.*");
+    assertThat(Objects.requireNonNull(JUDGE.curve(answers)).nearest(threshold).recall())
+        .isEqualTo(found.recall());
+    assertThat(JUDGE.rareLabelMissed(answers, estimate).orElseThrow().remedy().command("r"))
+        .contains("trainyard model threshold r " + threshold);
   }
 
   @Test
   void noLabelChoosesTheThreshold() {
-    List<JudgedAnswer.OfClass> answers = answers(1, -3.5, 1.2).stream().map(JudgedAnswer.OfClass.class::cast).toList();
+    List<JudgedAnswer.OfClass> answers =
+        answers(1, -3.5, 1.2).stream().map(JudgedAnswer.OfClass.class::cast).toList();
     List<JudgedAnswer.OfClass> swapped =
-        answers.stream().map(one -> new JudgedAnswer.OfClass(one.position(), 1 - one.actual(), one.predicted(), one.ofPredicted(), 1 - one.ofActual())).toList();
+        answers.stream()
+            .map(
+                one ->
+                    new JudgedAnswer.OfClass(
+                        one.position(),
+                        1 - one.actual(),
+                        one.predicted(),
+                        one.ofPredicted(),
+                        1 - one.ofActual()))
+            .toList();
 
     assertThat(new Thresholds(swapped).proposed()).isEqualTo(new Thresholds(answers).proposed());
   }
 
   @Test
   void aModelThatFindsTheClassNeedsNoThreshold() {
-    assertThat(estimate(answers(1, -9, 6)).sentence()).matches("Finds about [6-9] of 10 cases of \"b\"; [6-9] in 10 alarms are true.*");
+    assertThat(estimate(answers(1, -9, 6)).sentence())
+        .matches("Finds about [6-9] of 10 cases of \"b\"; [6-9] in 10 alarms are true.*");
   }
 
   @Test

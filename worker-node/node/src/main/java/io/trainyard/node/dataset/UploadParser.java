@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -8,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
+import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
 import io.trainyard.data.idx.IdxFileSizeLimit;
@@ -74,7 +74,9 @@ final class UploadParser {
     if (content instanceof Content.Idx idx) {
       String group = LabelChoice.of(options).group();
       if (group != null && !group.equals(UploadOptions.NO_GROUP)) {
-        throw DatasetErrors.invalidOption("group", "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
+        throw DatasetErrors.invalidOption(
+            "group",
+            "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
       }
       if (options.series().wantsSeries()) {
         throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");

@@ -1,6 +1,5 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
@@ -8,6 +7,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.ModelFile;

@@ -20,6 +20,10 @@ import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.service.ExportRequest;
 import java.io.IOException;
@@ -92,6 +96,33 @@ class ExportFormatTest {
     assertThat(formatOf("animals", "read")).isEqualTo(4);
   }
 
+  @Test
+  void aVerdictAboutARareClassNeedsFormat4() throws IOException {
+    clusters.addSucceededRun(TwoClusters.RUN, null);
+    Estimate rare =
+        new Estimate("accuracy", 0.9, 0.8, 1, 0.9, 99, null, null)
+            .withRare(new RareClass("cat", 0.7, 0.2, 0.1));
+    clusters.outcome =
+        result ->
+            result.withAssessment(
+                new Assessment(
+                    rare,
+                    List.of(),
+                    List.of(),
+                    null,
+                    List.of(),
+                    List.of(),
+                    ItemPage.EMPTY,
+                    ItemPage.EMPTY,
+                    List.of()));
+    clusters.addSucceededRun(TwoClusters.CHILD, null);
+
+    assertThat(formatOf(clusters.export(folder.resolve("usual.zip"), TwoClusters.RUN)))
+        .isEqualTo(2);
+    assertThat(formatOf(clusters.export(folder.resolve("rare.zip"), TwoClusters.CHILD)))
+        .isEqualTo(4);
+  }
+
   private static Preparation forecast(@Nullable SeriesReading reading) {
     return new ForecastPreparation(
         new ForecastSource(
@@ -146,6 +177,10 @@ class ExportFormatTest {
     try (OutputStream out = Files.newOutputStream(file)) {
       clusters.export(new ExportRequest(List.of(), List.of(), List.of(datasets), false), out);
     }
+    return formatOf(file);
+  }
+
+  private static int formatOf(Path file) throws IOException {
     try (ZipFile zip = new ZipFile(file.toFile())) {
       byte[] index = zip.getInputStream(zip.getEntry("trainyard.json")).readAllBytes();
       return Json.read(index, ExportIndex.class).format();

@@ -34,6 +34,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Two clusters: one has runs and a dataset and exports them, the other imports them. */
@@ -48,6 +49,7 @@ final class TwoClusters {
   final InMemoryStore storeHere = new InMemoryStore();
   final DatasetView dataset = storeThere.storeDataset("animals");
   Hyperparameters settings = Hyperparameters.defaultsOf(ModelType.MLP);
+  UnaryOperator<RunResult> outcome = UnaryOperator.identity();
   private final Owner owner = there.scenario.worker("worker-7");
 
   private final Exporter exporter =
@@ -62,7 +64,9 @@ final class TwoClusters {
   void addSucceededRun(String run, @Nullable Lineage parent) throws IOException {
     byte[] model = SmallModel.regular();
     start(run, parent)
-        .then(new Succeeded(run, 1, owner, result(storeThere.put(model), model.length)));
+        .then(
+            new Succeeded(
+                run, 1, owner, outcome.apply(result(storeThere.put(model), model.length))));
     for (long i = 1; i <= 2; i++) {
       storeThere.pendingMetrics.add(
           new Metric.Iteration(run, 1, i, "worker-7", 1, 1, 5 * i, 10, 0.5 / i, 900, NOON));

@@ -1,10 +1,10 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.TagRates;
 import java.util.Locale;
@@ -42,7 +42,9 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
             ? sentences.get("verdict.rare", found, name)
             : sentences.get("verdict.rare.threshold", found, name, rare.threshold());
     if (rare.precision() < MOSTLY_FALSE) {
-      return found == 0 ? cases + "." : sentences.get("verdict.rare.oneIn", cases, Math.round(1 / rare.precision()));
+      return found == 0
+          ? cases + "."
+          : sentences.get("verdict.rare.oneIn", cases, Math.round(1 / rare.precision()));
     }
     return sentences.get("verdict.rare.inTen", cases, Math.round(10 * rare.precision()));
   }
@@ -68,7 +70,12 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
               "verdict.changed", withFigures("verdict.bar.", estimate.byNewestLabels()));
     }
     if (estimate.rare() != null) {
-      return fill(estimate.rare().threshold() == null ? "verdict.baseline.rare" : "verdict.baseline.rare.threshold", estimate, "");
+      return fill(
+          estimate.rare().threshold() == null
+              ? "verdict.baseline.rare"
+              : "verdict.baseline.rare.threshold",
+          estimate,
+          "");
     }
     ForecastSpan span = estimate.span();
     return span == null

@@ -1,22 +1,14 @@
 package io.trainyard.data.picture.folder;
 
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.folder.FileKind;
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.folder.LabelledArchive;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.staging.DatasetFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 

@@ -1,6 +1,5 @@
 package io.trainyard.data.table.file;
 
-import java.util.stream.Stream;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +78,8 @@ public final class TableText implements Closeable {
   }
 
   /** Another text that stands for the same file, so it has its name and its warnings. */
-  public TableText rewritten(Path folder, String delimiter, RowSource rows, List<String> more) throws IOException {
+  public TableText rewritten(Path folder, String delimiter, RowSource rows, List<String> more)
+      throws IOException {
     ConvertedFile.Conversion conversion =
         path -> {
           long[] written = {0};

@@ -1,25 +1,26 @@
 package io.trainyard.data.table.leak;
 
-import io.trainyard.data.staging.StagedPool;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.TreeMap;
 import static java.util.stream.Collectors.joining;
+
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.split.Groups;
+import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.cell.CellParts;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.CellShape.Form;
 import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -80,20 +81,29 @@ final class GivenAwayLabel {
   }
 
   /** The same for the most frequent tags, each as a label of its own. */
-  static List<DataWarning> ofTags(RowSample sample, StagedPool pool, TableScan table, List<TableColumn> inputs) {
+  static List<DataWarning> ofTags(
+      RowSample sample, StagedPool pool, TableScan table, List<TableColumn> inputs) {
     Map<String, Long> counts =
         IntStream.of(sample.items())
             .boxed()
             .flatMap(item -> pool.tagsOf(item).stream())
             .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()));
     Map<Integer, DataWarning> found = new TreeMap<>();
-    for (String tag : counts.keySet().stream().sorted(Comparator.comparing(counts::get).reversed()).limit(MAX_TAGS).toList()) {
-      GivenAwayLabel own = new GivenAwayLabel(sample.labelledBy(item -> pool.tagsOf(item).contains(tag)), false);
+    for (String tag :
+        counts.keySet().stream()
+            .sorted(Comparator.comparing(counts::get).reversed())
+            .limit(MAX_TAGS)
+            .toList()) {
+      GivenAwayLabel own =
+          new GivenAwayLabel(sample.labelledBy(item -> pool.tagsOf(item).contains(tag)), false);
       for (int input : own.alone(inputs)) {
-        found.putIfAbsent(input, own.warning(table, inputs.get(input), sample.inputs()[input], List.of("", tag)));
+        found.putIfAbsent(
+            input, own.warning(table, inputs.get(input), sample.inputs()[input], List.of("", tag)));
       }
     }
-    return found.values().stream().limit(leavesOthers(found.size(), table, inputs) ? MAX_WARNINGS : 0).toList();
+    return found.values().stream()
+        .limit(leavesOthers(found.size(), table, inputs) ? MAX_WARNINGS : 0)
+        .toList();
   }
 
   private int[] alone(List<TableColumn> inputs) {

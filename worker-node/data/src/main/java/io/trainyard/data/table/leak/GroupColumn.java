@@ -1,14 +1,14 @@
 package io.trainyard.data.table.leak;
 
-import io.trainyard.data.table.column.ColumnPreviews;
-import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
@@ -16,7 +16,6 @@ import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,12 +100,22 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
 
   private record Candidate(TableColumn column, RepeatedIds ids) {
     Candidate(TableColumn column, TableScan table) {
-      this(column, new RepeatedIds(column.name(), ColumnPreviews.of(column).distinct() >= ColumnPreview.MAX_COUNTED, table.labelColumn().isNumberLabel(), table.rowCount(), RepeatedIds.MIN_IDS));
+      this(
+          column,
+          new RepeatedIds(
+              column.name(),
+              ColumnPreviews.of(column).distinct() >= ColumnPreview.MAX_COUNTED,
+              table.labelColumn().isNumberLabel(),
+              table.rowCount(),
+              RepeatedIds.MIN_IDS));
     }
   }
 
   private static GroupColumn detected(TableScan table, TableColumn column, RepeatedIds ids) {
-    boolean grouped = ids.certainty() != RepeatedIds.Certainty.PERHAPS && (!column.isInput() || isDispensable(table, column));
-    return new GroupColumn(grouped ? column : null, List.of(ids.warning(grouped, TableScan.inCommand(column))));
+    boolean grouped =
+        ids.certainty() != RepeatedIds.Certainty.PERHAPS
+            && (!column.isInput() || isDispensable(table, column));
+    return new GroupColumn(
+        grouped ? column : null, List.of(ids.warning(grouped, TableScan.inCommand(column))));
   }
 }

@@ -1,18 +1,16 @@
 package io.trainyard.data.table.leak;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.Row;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -115,11 +113,14 @@ public final class RepeatedIds {
     return column;
   }
 
-  /** Says that the rows of an id stay together, or else proposes that with this word for the column. */
+  /**
+   * Says that the rows of an id stay together, or else proposes that with this word for the column.
+   */
   public DataWarning warning(boolean grouped, String word) {
     String shown = Words.printable(column);
     return grouped
-        ? DataWarning.of(ImportNote.IDS_GROUPED, Map.of("group", UploadOptions.NO_GROUP), shown, example)
+        ? DataWarning.of(
+            ImportNote.IDS_GROUPED, Map.of("group", UploadOptions.NO_GROUP), shown, example)
         : DataWarning.of(ImportNote.IDS_APART, Map.of("group", word), shown, example, word);
   }
 

@@ -1,12 +1,12 @@
 package io.trainyard.data.table.leak;
 
-import java.util.stream.IntStream;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Staged rows in random order, so few that checks can go over them several times.
@@ -42,7 +42,11 @@ record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) 
 
   /** With the label 1 for the rows that pass the test, and 0 for the others. */
   RowSample labelledBy(IntPredicate test) {
-    return new RowSample(inputs, texts, items, IntStream.of(items).mapToDouble(item -> test.test(item) ? 1 : 0).toArray());
+    return new RowSample(
+        inputs,
+        texts,
+        items,
+        IntStream.of(items).mapToDouble(item -> test.test(item) ? 1 : 0).toArray());
   }
 
   int rows() {

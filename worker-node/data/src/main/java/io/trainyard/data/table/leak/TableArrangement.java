@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Chooses the splits of a table and warns of leaks. It examines the table before its rows are
@@ -51,7 +50,10 @@ public final class TableArrangement {
     boolean compared = isCompared(table.rowCount());
     this.group = compared ? GroupColumn.of(table) : GroupColumn.NONE;
     // Within groups, any number that is the same for a whole group would look like a code.
-    this.columns = group.column() == null ? UnnamedCodes.asCategories(table, warnings) : group.leftOutOf(table);
+    this.columns =
+        group.column() == null
+            ? UnnamedCodes.asCategories(table, warnings)
+            : group.leftOutOf(table);
     boolean open = compared && !withTest && table.options().split() == null;
     Optional<TimeColumn> time = byTime || open ? TimeColumn.of(table) : Optional.empty();
     this.recorder =
@@ -145,7 +147,10 @@ public final class TableArrangement {
       throws IOException {
     RowSample sample = RowSample.of(pool, inputs.size(), rows);
     warnings.addAll(
-        pool.tags() != null ? GivenAwayLabel.ofTags(sample, pool, table, inputs) : new GivenAwayLabel(sample, pool.numberLabel()).warnings(table, inputs, pool.classes()));
+        pool.tags() != null
+            ? GivenAwayLabel.ofTags(sample, pool, table, inputs)
+            : new GivenAwayLabel(sample, pool.numberLabel())
+                .warnings(table, inputs, pool.classes()));
   }
 
   /** A group has the time of its earliest row. Rows without a time come before all others. */

@@ -1,25 +1,25 @@
 package io.trainyard.data.table.leak;
 
-import java.util.function.DoubleBinaryOperator;
-import java.util.ArrayList;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.CodeDetection;
-import java.util.Collections;
 import io.trainyard.data.table.column.ColumnPreviews;
+import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
-import io.trainyard.contract.dataset.DataWarning;
-import java.util.DoubleSummaryStatistics;
+import io.trainyard.data.table.file.Row;
 import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import io.trainyard.data.table.file.Row;
-import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.TableHead;
 import java.util.TreeMap;
-import io.trainyard.contract.codec.Words;
+import java.util.function.DoubleBinaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Finds whole numbers that are codes although their name does not say so: rows of one number agree
@@ -40,7 +40,8 @@ final class UnnamedCodes {
   private UnnamedCodes() {}
 
   /** The columns of the table with such numbers as categories; adds a note for each. */
-  static List<TableColumn> asCategories(TableScan table, List<DataWarning> notes) throws IOException {
+  static List<TableColumn> asCategories(TableScan table, List<DataWarning> notes)
+      throws IOException {
     List<TableColumn> candidates =
         table.columns().stream()
             .filter(one -> CodeDetection.mayHaveCodes(one) && !table.isAskedInput(one))
@@ -53,20 +54,29 @@ final class UnnamedCodes {
       TableColumn column = candidates.get(at);
       if (areCodes(rows, at + 1, table.labelColumn().isNumberLabel())) {
         columns.set(columns.indexOf(column), column.asCategory());
-        notes.add(DataWarning.of(ImportNote.NUMBERS_AS_CODES, Map.of(), Words.printable(column.name()), TableScan.inCommand(column) + "=number"));
+        notes.add(
+            DataWarning.of(
+                ImportNote.NUMBERS_AS_CODES,
+                Map.of(),
+                Words.printable(column.name()),
+                TableScan.inCommand(column) + "=number"));
       }
     }
     return columns;
   }
 
   /** Each has its label, and then its numbers. Shuffled, because rows of one day are alike, too. */
-  private static List<double[]> read(TableScan table, List<TableColumn> candidates) throws IOException {
+  private static List<double[]> read(TableScan table, List<TableColumn> candidates)
+      throws IOException {
     List<CellParser> parsers = candidates.stream().map(TableHead::parser).toList();
     List<double[]> all = new ArrayList<>();
     Random random = new Random(0);
     try (DataRows rows = table.rows().open()) {
       for (Row row = new Row(); rows.read(row); ) {
-        double label = random.nextLong(table.rowCount()) < MAX_ROWS ? table.label().applyAsDouble(row) : Double.NaN;
+        double label =
+            random.nextLong(table.rowCount()) < MAX_ROWS
+                ? table.label().applyAsDouble(row)
+                : Double.NaN;
         if (!Double.isNaN(label)) {
           double[] numbers = new double[1 + parsers.size()];
           numbers[0] = label;
@@ -83,8 +93,11 @@ final class UnnamedCodes {
 
   private static boolean areCodes(List<double[]> rows, int column, boolean number) {
     Map<Double, List<Double>> labels = new TreeMap<>();
-    rows.stream().filter(row -> !Double.isNaN(row[column])).forEach(row -> labels.computeIfAbsent(row[column], code -> new ArrayList<>()).add(row[0]));
-    DoubleBinaryOperator difference = (one, other) -> number ? Math.abs(one - other) : one == other ? 0 : 1;
+    rows.stream()
+        .filter(row -> !Double.isNaN(row[column]))
+        .forEach(row -> labels.computeIfAbsent(row[column], code -> new ArrayList<>()).add(row[0]));
+    DoubleBinaryOperator difference =
+        (one, other) -> number ? Math.abs(one - other) : one == other ? 0 : 1;
     DoubleSummaryStatistics same = new DoubleSummaryStatistics();
     DoubleSummaryStatistics neighbours = new DoubleSummaryStatistics();
     List<Double> before = List.of();
@@ -96,8 +109,14 @@ final class UnnamedCodes {
       }
       before = own;
     }
-    double any = IntStream.range(1, rows.size()).mapToDouble(i -> difference.applyAsDouble(rows.get(i)[0], rows.get(i - 1)[0])).average().orElse(0);
+    double any =
+        IntStream.range(1, rows.size())
+            .mapToDouble(i -> difference.applyAsDouble(rows.get(i)[0], rows.get(i - 1)[0]))
+            .average()
+            .orElse(0);
     double differing = number ? neighbours.getCount() : neighbours.getSum();
-    return differing >= 3 * FEWEST_CODES && same.getAverage() < AGREEING * neighbours.getAverage() && neighbours.getAverage() > UNRELATED * any;
+    return differing >= 3 * FEWEST_CODES
+        && same.getAverage() < AGREEING * neighbours.getAverage()
+        && neighbours.getAverage() > UNRELATED * any;
   }
 }
