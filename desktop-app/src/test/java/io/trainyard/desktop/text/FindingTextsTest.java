@@ -51,7 +51,7 @@ class FindingTextsTest {
       case RARE_CLASS_MISSED ->
           of("nur 48 der 120 Elemente der seltenen Klasse „left“", "left", 120, 48);
       case THRESHOLD_WOULD_HELP ->
-          of("nur 9 der 128 Elemente der seltenen Klasse „1“", "1", 128, 9);
+          of("nur 9 der 128 Elemente der seltenen Klasse „1“", "1", 128, 9, 0.045);
       case OVERFITTING -> of("erkennt 99 % davon, aber nur 74 % der anderen", 99, 74);
       case OVERFITTING_NUMBERS -> of("um 0,42 daneben, bei anderen aber um 1.200.", 0.42, 1200.0);
       case CLASSES_CONFUSED -> of("„cat“ und „dog“ werden in 9 der 14 Fehler", "cat", "dog", 9, 14);

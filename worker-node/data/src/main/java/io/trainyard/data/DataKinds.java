@@ -97,7 +97,9 @@ public final class DataKinds {
             && manifest.version() == null
             && TagLabel.of(manifest.preparation()) == null
             && manifest.testDrawn() == null;
-    return Math.max(plain ? 2 : 3, of(manifest).format());
+    TagLabel tags = TagLabel.of(manifest.preparation());
+    boolean vectors = tags != null && tags.separator().isEmpty();
+    return Math.max(plain ? 2 : vectors ? 4 : 3, of(manifest).format());
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */

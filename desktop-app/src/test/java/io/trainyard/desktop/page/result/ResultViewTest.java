@@ -182,12 +182,12 @@ class ResultViewTest {
     show(
         Language.ENGLISH,
         assessment(GOOD),
-        FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9));
+        FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9, 0.3));
 
     press("Use the threshold");
 
     assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
-    assertThat(texts()).contains("stored: 30\u00a0%").doesNotContain("Use the threshold");
+    assertThat(texts()).contains("stored: 30 %").doesNotContain("Use the threshold");
   }
 
   @Test

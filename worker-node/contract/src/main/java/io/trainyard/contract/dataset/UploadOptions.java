@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param predict whether the label is classes, a number or tags
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period
- * @param group of a table, also one beside files: the column, by name or by number from 1, whose
+ * @param group of a table: the column, by name or by number from 1 (beside files, by name), whose
  *     equal cells keep rows in one split; {@value #NO_GROUP} if no column does
  * @param split without it, equal items and groups are drawn at random as a whole
  * @param series for recordings and forecasts

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code accuracy} for released clients; the baseline always gives the most frequent tags
  * @param changed only if the model scores better on its changed dataset than can be promised. The
  *     items, the RMSE and R² are those of this score
- * @param rare only if one class is rare, and the model clearly tells it from the others
+ * @param rare only if one class is rare, and the answers are clearly better than chance
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(

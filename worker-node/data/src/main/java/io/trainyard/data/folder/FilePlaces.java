@@ -75,8 +75,14 @@ final class FilePlaces {
           && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
         throw withoutLabels(tables.all(), files);
       }
-      groups = ListedGroups.of(tables.ofFiles(), table, files, choice.group(), test);
+      groups = ListedGroups.of(tables.ofFiles(), table, name -> classOf(name, files), files, choice.group(), test);
     }
+  }
+
+  /** Takes the name that a table has for a file. */
+  private Optional<String> classOf(String name, FileNames files) {
+    String file = name.substring(name.lastIndexOf('/') + 1) + "." + kind.ending();
+    return names == null ? files.find(name).flatMap(SplitAndClass::className) : names.classOf(new ArchivePath(List.of(), file));
   }
 
   private FileNames readNames() throws IOException {

@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.data.table.column.IdName;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
@@ -41,14 +42,12 @@ record LabelColumns(Listing table, LabelChoice choice) {
       return possible.isEmpty() ? List.of() : TagSurvey.choose(possible);
     }
     List<String> numbers = table.rows().numberColumns();
-    List<TagSurvey> quantities =
-        possible.stream().filter(one -> numbers.contains(one.column())).toList();
+    List<TagSurvey> quantities = possible.stream().filter(one -> !hasGroups(one, needed) && numbers.contains(one.column())).toList();
     if (choice.kind() == LabelKind.NUMBER) {
       return number(quantities);
     }
     List<TagSurvey> flags = needed ? FlagColumns.among(possible) : List.of();
-    return classes()
-        .or(() -> first(quantities, only -> quantities.size() == 1))
+    return classes(needed).or(() -> first(quantities, only -> quantities.size() == 1))
         .or(() -> first(possible, one -> needed && one.hasUsualName() && one.looksLikeTags()))
         .map(List::of)
         .orElse(flags);
@@ -82,7 +81,7 @@ record LabelColumns(Listing table, LabelChoice choice) {
   }
 
   /** The column with the classes: one of the usual names, or the only one with few values. */
-  Optional<TagSurvey> classes() {
+  Optional<TagSurvey> classes(boolean needed) {
     List<TagSurvey> few =
         table.columns().stream()
             .filter(
@@ -91,7 +90,12 @@ record LabelColumns(Listing table, LabelChoice choice) {
     return CLASS_COLUMNS.stream()
         .flatMap(name -> first(few, one -> plain(one.column()).equals(name)).stream())
         .findFirst()
-        .or(() -> first(few, only -> few.size() == 1));
+        .or(() -> first(few, only -> few.size() == 1 && !hasGroups(only, needed)));
+  }
+
+  /** Beside files that have classes, ids are those of their patients or recordings. */
+  private boolean hasGroups(TagSurvey column, boolean needed) {
+    return column.column().equalsIgnoreCase(choice.group()) || (!needed && IdName.of(column.column()) != IdName.OTHER);
   }
 
   private static Optional<TagSurvey> first(List<TagSurvey> columns, Predicate<TagSurvey> test) {

@@ -1,5 +1,7 @@
 package io.trainyard.data.folder;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
@@ -27,6 +29,9 @@ import java.util.stream.Stream;
 final class LabelTable {
   /** Flags are classes if at least this share of the files has one, and none has two. */
   private static final double MOST = 0.9;
+
+  /** Fewer files can have one label by chance. */
+  private static final int FEWEST_PLACEHOLDERS = 10;
 
   private final ListedValues<String> labels;
   private final Listing first;
@@ -82,7 +87,7 @@ final class LabelTable {
 
   private void addAll(List<Listing> tables, FileNames files) throws IOException {
     for (Listing table : tables) {
-      if (table.find(column().column()) >= 0) {
+      if (table == first || (table.find(column().column()) >= 0 && !hasPlaceholders(table))) {
         add(table);
       }
     }
@@ -99,6 +104,18 @@ final class LabelTable {
         && column().cells().size() > ClassNumbering.MAX_CLASSES) {
       throw column().refusal();
     }
+  }
+
+  /** The table of a test may have the columns of the labels, but empty or with one value. */
+  private boolean hasPlaceholders(Listing table) throws IOException {
+    Function<List<String>, String> reader = reader(table);
+    Set<String> some = new HashSet<>();
+    table.rows().forEach(row -> {
+      if (some.size() < 2) {
+        some.add(reader.apply(row));
+      }
+    });
+    return some.size() < 2 && (some.contains("") || table.size() >= FEWEST_PLACEHOLDERS);
   }
 
   private void add(Listing table) throws IOException {

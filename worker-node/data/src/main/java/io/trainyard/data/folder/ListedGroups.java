@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import java.util.function.Function;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -40,17 +41,16 @@ record ListedGroups(
 
   /**
    * @param labels null if they come from elsewhere
+   * @param classOf gives the class of a file by its name, if no table does
    * @param test whether the column was found in the training archive, so that tables may lack it
    */
   static ListedGroups of(
       List<Listing> tables,
-      @Nullable LabelTable labels,
-      FileNames files,
-      @Nullable String asked,
+      @Nullable LabelTable labels, Function<String, Optional<String>> classOf, FileNames files, @Nullable String asked,
       boolean test)
       throws IOException {
     if (asked == null && !tables.isEmpty() && !test) {
-      RepeatedIds ids = detected(tables.get(0), labels, files).orElse(null);
+      RepeatedIds ids = detected(tables.get(0), labels, classOf).orElse(null);
       boolean grouped = ids != null && ids.certainty() != RepeatedIds.Certainty.PERHAPS;
       return read(
           tables,
@@ -82,7 +82,7 @@ record ListedGroups(
   }
 
   private static Optional<RepeatedIds> detected(
-      Listing table, @Nullable LabelTable labels, FileNames files) throws IOException {
+      Listing table, @Nullable LabelTable labels, Function<String, Optional<String>> classOf) throws IOException {
     boolean numbers = labels != null && labels.numberName().isPresent();
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
     table.columns().stream()
@@ -90,7 +90,7 @@ record ListedGroups(
             one ->
                 one.cells().size() >= FEWEST_IDS
                     && (labels == null || !labels.hasColumn(one.column()))
-                    && mayHaveIds(one, table))
+                    && !one.hasMarks() && mayHaveIds(one, table))
         .sorted(Comparator.comparing(one -> IdName.of(one.column())))
         .limit(MAX_CANDIDATES)
         .forEach(
@@ -110,7 +110,7 @@ record ListedGroups(
             row -> {
               String label =
                   (labels == null
-                          ? files.find(table.nameIn(row)).flatMap(SplitAndClass::className)
+                          ? classOf.apply(table.nameIn(row))
                           : labels.of(table, row))
                       .orElse(null);
               if (label != null) {

@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.HashMap;
@@ -38,13 +39,18 @@ final class ListedValues<T> {
   /** The first table that lists the file decides. */
   Optional<Found<T>> find(ArchivePath file, DestinationSplit split) {
     return tables().stream()
-        .filter(table -> !files.repeatInSplits() || table.split().orElse(split) == split)
+        
         .flatMap(
             table ->
-                table.namesOf(file).stream()
+                table.namesOf(file).stream().filter(name -> !files.repeatInSplits() || means(table, name, split))
                     .map(of(table)::get)
                     .filter(Objects::nonNull)
                     .map(value -> new Found<>(table, value)))
         .findFirst();
+  }
+
+  /** Of namesakes, a table means those of its own split, unless a path names another one. */
+  private static boolean means(Listing table, String name, DestinationSplit split) {
+    return SplitName.of(name.substring(0, name.lastIndexOf('/') + 1)).or(table::split).orElse(split) == split;
   }
 }

@@ -1,5 +1,7 @@
 package io.trainyard.data.table;
 
+import io.trainyard.data.table.column.IdName;
+import java.util.OptionalInt;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
@@ -105,7 +107,7 @@ final class TagTable implements Closeable {
 
   /** A database gives a row for each tag, whose other cells are those of the item. */
   private ProfiledTable withRowsJoined(ProfiledTable table, int column) throws IOException {
-    ToLongFunction<List<String>> item = itemOf(table, column);
+    ToLongFunction<List<String>> item = itemOf(table, column, hasRowIds(table, column));
     Map<Long, String> tags = new HashMap<>();
     boolean[] several = {false};
     table.forEach(
@@ -140,13 +142,33 @@ final class TagTable implements Closeable {
                 .orElse(List.of()));
   }
 
+  /** Whether the column id numbers the rows, and one such as post_id decides all other cells. */
+  private static boolean hasRowIds(ProfiledTable table, int column) throws IOException {
+    List<String> names = table.header();
+    OptionalInt owner = IntStream.range(0, names.size()).filter(at -> !isRowId(names.get(at)) && !isAbout(names.get(at), names.get(column)) && IdName.of(names.get(at)) != IdName.OTHER).findFirst();
+    if (owner.isEmpty() || names.stream().noneMatch(TagTable::isRowId)) {
+      return false;
+    }
+    ToLongFunction<List<String>> item = itemOf(table, column, true);
+    Map<Long, Long> items = new HashMap<>();
+    boolean[] decides = {true};
+    table.forEach(row -> {
+      long own = item.applyAsLong(row);
+      decides[0] &= items.computeIfAbsent(RepeatedIds.key(row.get(owner.getAsInt())), first -> own) == own;
+    });
+    return decides[0];
+  }
+
+  private static boolean isRowId(String name) {
+    return name.equalsIgnoreCase("id");
+  }
+
   /** A hash of a row without its tag, the id of that tag, and a counter of the rows. */
-  private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column) {
+  private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column, boolean rowIds) {
     List<String> names = table.header();
     int[] own =
         IntStream.range(0, names.size())
-            .filter(at -> !isAbout(names.get(at), names.get(column)))
-            .toArray();
+            .filter(at -> !isAbout(names.get(at), names.get(column)) && !(rowIds && isRowId(names.get(at)))).toArray();
     return row ->
         IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
   }

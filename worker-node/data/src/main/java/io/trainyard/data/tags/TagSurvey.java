@@ -45,6 +45,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
   /** A mark in fewer than one in so many of the cells with another one is part of a tag. */
   private static final int STRAY = 20;
 
+  private static final int ENOUGH_COMBINATIONS = 10;
+
   /** These can also stand within one tag, so they are only proposed. */
   private static final List<String> OTHER_MARKS =
       List.of("/", "+", "&", " and ", "_", "-", ":", ".");
@@ -110,7 +112,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     if (combinations(",").findAny().isEmpty()
         && cellsWith(";") == 0
         && cells.stream().allMatch(cell -> cell.length() < 500 && WORDS.matcher(cell).matches())
-        && combines(" ")) {
+        && combines(" ") && combinesFreely()) {
       return " ";
     }
     long commas = cellsWith(",");
@@ -119,6 +121,12 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
       return TagLabel.JOINER;
     }
     return isNoStray(semicolons, commas) ? ";" : ",";
+  }
+
+  /** Names such as "Medium Low" or "Crime Fiction" have fewer combinations than words. */
+  private boolean combinesFreely() {
+    long words = combinations(" ").flatMap(cell -> TagCells.parse(cell, " ").stream()).distinct().count();
+    return combinations(" ").count() >= Math.min(words, ENOUGH_COMBINATIONS);
   }
 
   /** Lists of the numbers 0 and 1 that are tags themselves would not all have one length. */
@@ -171,9 +179,9 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     return !TagCells.isList(cell) && NUMBER.matcher(cell).matches();
   }
 
-  /** Whether some cell has several tags, or the user has said that cells can. */
+  /** Whether some cell has several tags, or the user has said so, and not just denied blanks. */
   public boolean hasLists() {
-    return asked != null || combinations(separator()).findAny().isPresent();
+    return (asked != null && !new TagSurvey(column, cells, null).separator().equals(" ")) || combinations(separator()).findAny().isPresent();
   }
 
   /** Shows a guess about the separator, or that none was found. */
@@ -224,5 +232,10 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
 
   private Stream<String> combinations(String separator) {
     return cells.stream().filter(cell -> TagCells.parse(cell, separator).size() > 1);
+  }
+
+  /** Whether cells list several things, as the ids of an item's tags do. */
+  public boolean hasMarks() {
+    return Stream.of(",", ";", TagLabel.JOINER).anyMatch(mark -> 10 * cells.stream().filter(cell -> cell.contains(mark)).count() > cells.size());
   }
 }

@@ -191,4 +191,26 @@ class ExportedLabelsTest extends ExportFixture {
               form -> assertThat(form.ofCell(cell, FileKind.PICTURES)).doesNotContain("\\"));
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"test.csv, ',,'", "test.csv, '0,0,0'", "sample_solution.csv, '1,0,0'"})
+  void placeholdersInAFurtherTableAreNoLabels(String name, String cells) throws IOException {
+    add(24, i -> "images/" + i + ".png");
+    table("train.csv", "id,healthy,rust,scab", 12, i -> i + "," + oneHot(i));
+    table(name, "id,healthy,rust,scab", 12, i -> (12 + i) + "," + cells);
+
+    ParsedDataset dataset = read();
+
+    assertThat(dataset.items()).isEqualTo(12);
+    assertThat(dataset.balance().names()).isEqualTo(CLASSES);
+    assertThat(TagLabel.of(dataset.preparation())).isNull();
+  }
+
+  @Test
+  void aPathNamesItsSplitWhateverTheTableIsCalled() throws IOException {
+    add(12, i -> (i < 9 ? "train/" : "test/") + i % 9 + ".png");
+    table("train_test_labels.csv", "file,label", 12, i -> (i < 9 ? "train/" : "test/") + i % 9 + ".png," + CLASSES.get(i % 3));
+
+    assertThat(read().testItems()).isEqualTo(3);
+  }
 }

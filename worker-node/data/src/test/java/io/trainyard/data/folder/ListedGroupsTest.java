@@ -1,8 +1,8 @@
 package io.trainyard.data.folder;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
@@ -106,5 +106,25 @@ class ListedGroupsTest extends ExportFixture {
 
     assertThat(dataset.balance().names()).isEqualTo(CLASSES);
     assertThat(staysTogether(dataset)).isTrue();
+  }
+
+  @Test
+  void namesCanGiveTheClassesAndTheTableTheGroups() throws IOException {
+    IntFunction<String> name = i -> CLASSES.get(i / SLICES % 3) + "_" + i + ".png";
+    add(FILES, name);
+    table("recordings.csv", "file,fsID", FILES, i -> name.apply(i) + "," + (1000 + i / SLICES));
+
+    for (ParsedDataset dataset : List.of(read(), read("group=fsID"))) {
+      assertThat(dataset.balance().names()).isEqualTo(CLASSES);
+      assertThat(staysTogether(dataset)).isTrue();
+    }
+  }
+
+  @Test
+  void theIdsOfTagsAreNoGroups() throws IOException {
+    add(FILES, i -> "all/" + i + ".png");
+    table("labels.csv", "file,labels,label_id", FILES, i -> "%d.png,a%d|b%d,1%2$d;2%3$d".formatted(i, i % 4, i % 3));
+
+    assertThat(codes(read("predict=tags"))).doesNotContain("IDS_GROUPED", "IDS_APART");
   }
 }

@@ -1,7 +1,7 @@
 package io.trainyard.data.tags;
 
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -195,7 +195,7 @@ class TagFormsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "very good/good/very bad/bad",
+        "very good/good/very bad/bad", "Low/Medium Low/Medium/Medium High/High", "Science Fiction/Science/Fiction/Crime/Crime Fiction",
         "red apple/green apple/red pear/green pear",
         "science fiction/drama/science fiction, drama"
       })
@@ -248,5 +248,14 @@ class TagFormsTest {
           .doesNotHaveDuplicates()
           .allMatch(tag -> !tag.isBlank() && tag.equals(tag.strip()));
     }
+  }
+
+  @Test
+  void rowsWithIdsOfTheirOwnAreJoinedOnlyIfAnotherIdDecidesTheirCells() throws IOException {
+    int[] id = {0};
+    Function<Integer, IntFunction<Stream<String>>> rows = posts -> i -> tagsOf(i).stream().map(tag -> id[0]++ + "," + i % posts + "," + tag);
+
+    assertThat(read(table("id,post_id,tag", rows.apply(ITEMS)), Optional.empty()).items()).isEqualTo(140);
+    assertThat(read(table("id,shop_id,tag", rows.apply(7)), Optional.empty()).items()).isEqualTo(240);
   }
 }
