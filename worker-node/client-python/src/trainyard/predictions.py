@@ -54,8 +54,10 @@ def predict(
 
 
 def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:
-    """The answers in the order of a table in the folder, if the master finds one that lists them."""
-    if not folder.is_dir() or all(f.suffix.lower() not in _TABLES for f in uploads.files_in(folder)):
+    """The answers in the order of a table in the folder, if the master finds that it lists them."""
+    if not folder.is_dir() or all(
+        f.suffix.lower() not in _TABLES for f in uploads.files_in(folder)
+    ):
         return None
     try:
         return asker.whole(folder)
@@ -65,7 +67,9 @@ def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:
         return None
 
 
-def _forecast(asker: "_Asker", history: Items | None, preparation: Json, totals: bool) -> pd.DataFrame:
+def _forecast(
+    asker: "_Asker", history: Items | None, preparation: Json, totals: bool
+) -> pd.DataFrame:
     time = preparation["source"]["timeColumn"]
     if history is None:
         # An empty table stands for the history that the model contains.

@@ -138,7 +138,11 @@ final class PredictionCard extends VBox {
     List<ClassAccuracy> classes =
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
     boolean tags = prediction.details().get().filter(one -> !one.tags().isEmpty()).isPresent();
-    verdict.setText(tags ? "" : new ClassAccuracyTexts(texts).problem(classes));
+    Estimate estimate = prediction.row().get().estimate();
+    verdict.setText(
+        tags || (estimate != null && estimate.rare() != null)
+            ? ""
+            : new ClassAccuracyTexts(texts).problem(classes));
     answer.setText("");
     source.setText("");
     bars.setVisible(false);

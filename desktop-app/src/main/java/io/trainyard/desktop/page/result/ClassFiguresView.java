@@ -48,7 +48,8 @@ final class ClassFiguresView {
   void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
     showAgain = () -> show(assessment, samples, ofTags);
-    list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
+    String plain = assessment.curve() == null ? "" : " " + texts.get("result.classes.noThreshold");
+    list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint") + plain);
     list.add(
         heading(tags ? "tag" : "class"),
         heading("recall"),

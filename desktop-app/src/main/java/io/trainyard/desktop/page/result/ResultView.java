@@ -49,7 +49,13 @@ public final class ResultView extends VBox {
         .assessment()
         .addListener(
             (o, before, now) -> now.ifPresent(next -> showAssessment(before.isEmpty(), next)));
-    viewModel.threshold().addListener((o, before, now) -> verdict.dropThresholdAdvice());
+    viewModel
+        .threshold()
+        .addListener(
+            (o, before, now) ->
+                verdict.showThreshold(
+                    Optional.of(now.doubleValue())
+                        .filter(one -> one != ResultViewModel.NO_THRESHOLD)));
     viewModel
         .failure()
         .addListener(

@@ -36,7 +36,7 @@ final class ResultViewModel {
   static final int PAGE = 24;
 
   /** A model without a threshold answers the more probable class. */
-  private static final double NO_THRESHOLD = 0.5;
+  static final double NO_THRESHOLD = 0.5;
 
   private static final Logger LOG = LoggerFactory.getLogger(ResultViewModel.class);
 

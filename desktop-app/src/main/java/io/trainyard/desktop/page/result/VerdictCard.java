@@ -31,6 +31,7 @@ final class VerdictCard extends VBox {
   private final EstimateTexts words;
   private final Consumer<Remedy> apply;
   private final Node improvement;
+  private final Label threshold = LabelFactory.wrapped("", "note-text");
   private VBox statement = new VBox();
   private boolean forecast;
 
@@ -46,6 +47,7 @@ final class VerdictCard extends VBox {
     this.apply = apply;
     getStyleClass().addAll("run-card", "verdict-card");
     setMinHeight(USE_PREF_SIZE);
+    threshold.managedProperty().bind(threshold.textProperty().isNotEmpty());
   }
 
   void show(RunResult result) {
@@ -59,7 +61,7 @@ final class VerdictCard extends VBox {
         estimate == null
             ? new VBox(LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium"))
             : verdict(estimate);
-    getChildren().addAll(statement, improvement);
+    getChildren().addAll(statement, threshold, improvement);
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())
         .forEach(finding -> getChildren().add(line(finding)));
@@ -72,8 +74,14 @@ final class VerdictCard extends VBox {
         .forEach(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
-  void dropThresholdAdvice() {
-    getChildren().removeIf(line -> Remedy.THRESHOLD.equals(line.getUserData()));
+  /** The verdict has the figures of the proposed threshold, or of none. */
+  void showThreshold(Optional<Double> value) {
+    threshold.setText(
+        value
+            .map(one -> texts.get("result.threshold.inUse", texts.formats().shortest(one)))
+            .orElse(""));
+    getChildren()
+        .removeIf(line -> value.isPresent() && Remedy.THRESHOLD.equals(line.getUserData()));
   }
 
   private VBox verdict(Estimate estimate) {

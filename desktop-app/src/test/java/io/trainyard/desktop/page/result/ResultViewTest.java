@@ -162,7 +162,9 @@ class ResultViewTest {
   @Test
   void movesAndStoresTheThreshold() throws Exception {
     master.on(MODEL + "/threshold", model(0.3));
-    show(Language.ENGLISH, assessment(GOOD));
+    Finding advice =
+        FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9, 0.3);
+    show(Language.ENGLISH, assessment(GOOD), advice);
     press("Threshold");
     assertThat(view.lookup("#store-threshold").isDisabled()).isTrue();
 
@@ -170,24 +172,12 @@ class ResultViewTest {
     assertThat(texts())
         .anyMatch(text -> text.startsWith("Finds 54 of “yes” (90 %), with 25 false alarms"));
     assertThat(content().dots()).containsExactly(new Point2D(0.25, 0.9));
-    press("Store threshold");
-
-    assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
-    assertThat(texts()).contains("stored: 30 %");
-  }
-
-  @Test
-  void oneClickTakesTheProposedThreshold() throws Exception {
-    master.on(MODEL + "/threshold", model(0.3));
-    show(
-        Language.ENGLISH,
-        assessment(GOOD),
-        FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9, 0.3));
-
+    assertThat(view.lookup("#store-threshold").isDisabled()).isFalse();
     press("Use the threshold");
 
     assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
     assertThat(texts()).contains("stored: 30 %").doesNotContain("Use the threshold");
+    assertThat(texts()).anyMatch(text -> text.startsWith("The model uses the threshold 0.3."));
   }
 
   @Test

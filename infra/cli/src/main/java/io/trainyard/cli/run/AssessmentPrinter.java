@@ -91,7 +91,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
             .filter(one -> one.items() > 0 && one.predicted() == 0)
             .map(ClassFigures::name)
             .toList();
-    if (!never.isEmpty()) {
+    if (!never.isEmpty() && estimate.rare() == null) {
       warnings.add("The model never predicts " + Words.some(never, MOST_CLASSES) + ".");
     }
     return warnings;

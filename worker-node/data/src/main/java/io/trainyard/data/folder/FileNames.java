@@ -14,7 +14,7 @@ final class FileNames {
   private final Map<String, SplitAndClass> places = new HashMap<>();
   private final int step;
   private int files;
-  private boolean repeatInSplits;
+  private int namesakes;
   private String example = "";
 
   /** Takes the number of all items. */
@@ -27,7 +27,7 @@ final class FileNames {
     example = files++ == 0 ? file.toString() : example;
     String name = kind.stem(file.file());
     if (Math.floorMod(SeedMixer.mix(name.hashCode()), step) == 0) {
-      repeatInSplits |= places.getOrDefault(name, place).split() != place.split();
+      namesakes += places.getOrDefault(name, place).split() == place.split() ? 0 : 1;
       NameForm.AS_WRITTEN.ofFile(file, kind).forEach(key -> places.put(key, place));
       NameForm.UPLOADED.ofFile(file, kind).forEach(key -> places.put(key, place));
     }
@@ -42,9 +42,9 @@ final class FileNames {
     return files;
   }
 
-  /** Whether train/1.jpg has a namesake such as test/1.jpg, which train.csv does not mean. */
-  boolean repeatInSplits() {
-    return repeatInSplits;
+  /** How many files such as test/1.jpg have a namesake in another split, such as train/1.jpg. */
+  int namesakes() {
+    return namesakes;
   }
 
   String example() {

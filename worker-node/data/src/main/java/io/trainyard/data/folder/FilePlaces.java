@@ -75,14 +75,18 @@ final class FilePlaces {
           && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
         throw withoutLabels(tables.all(), files);
       }
-      groups = ListedGroups.of(tables.ofFiles(), table, name -> classOf(name, files), files, choice.group(), test);
+      groups =
+          ListedGroups.of(
+              tables.ofFiles(), table, name -> classOf(name, files), files, choice.group(), test);
     }
   }
 
   /** Takes the name that a table has for a file. */
   private Optional<String> classOf(String name, FileNames files) {
     String file = name.substring(name.lastIndexOf('/') + 1) + "." + kind.ending();
-    return names == null ? files.find(name).flatMap(SplitAndClass::className) : names.classOf(new ArchivePath(List.of(), file));
+    return names == null
+        ? files.find(name).flatMap(SplitAndClass::className)
+        : names.classOf(new ArchivePath(List.of(), file));
   }
 
   private FileNames readNames() throws IOException {
@@ -153,7 +157,7 @@ final class FilePlaces {
     }
     String hint =
         tables.isEmpty()
-            ? ""
+            ? " Or put a CSV table with their names and labels beside them; JSON documents are not read."
             : " To learn a column of the table beside them, name it with the option label (--label).";
     return DatasetErrors.invalidFile(
             CodedReason.of(kind.withoutClasses(), name).sentence()

@@ -1,12 +1,12 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.data.table.column.IdName;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.List;
@@ -42,12 +42,16 @@ record LabelColumns(Listing table, LabelChoice choice) {
       return possible.isEmpty() ? List.of() : TagSurvey.choose(possible);
     }
     List<String> numbers = table.rows().numberColumns();
-    List<TagSurvey> quantities = possible.stream().filter(one -> !hasGroups(one, needed) && numbers.contains(one.column())).toList();
+    List<TagSurvey> quantities =
+        possible.stream()
+            .filter(one -> !hasGroups(one, needed) && numbers.contains(one.column()))
+            .toList();
     if (choice.kind() == LabelKind.NUMBER) {
       return number(quantities);
     }
     List<TagSurvey> flags = needed ? FlagColumns.among(possible) : List.of();
-    return classes(needed).or(() -> first(quantities, only -> quantities.size() == 1))
+    return classes(needed)
+        .or(() -> first(quantities, only -> quantities.size() == 1))
         .or(() -> first(possible, one -> needed && one.hasUsualName() && one.looksLikeTags()))
         .map(List::of)
         .orElse(flags);
@@ -95,7 +99,8 @@ record LabelColumns(Listing table, LabelChoice choice) {
 
   /** Beside files that have classes, ids are those of their patients or recordings. */
   private boolean hasGroups(TagSurvey column, boolean needed) {
-    return column.column().equalsIgnoreCase(choice.group()) || (!needed && IdName.of(column.column()) != IdName.OTHER);
+    return column.column().equalsIgnoreCase(choice.group())
+        || (!needed && IdName.of(column.column()) != IdName.OTHER);
   }
 
   private static Optional<TagSurvey> first(List<TagSurvey> columns, Predicate<TagSurvey> test) {

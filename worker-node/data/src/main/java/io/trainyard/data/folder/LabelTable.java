@@ -1,7 +1,5 @@
 package io.trainyard.data.folder;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
@@ -18,9 +16,11 @@ import io.trainyard.data.tags.StagedTags;
 import io.trainyard.data.tags.TagCells;
 import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,11 +110,14 @@ final class LabelTable {
   private boolean hasPlaceholders(Listing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
     Set<String> some = new HashSet<>();
-    table.rows().forEach(row -> {
-      if (some.size() < 2) {
-        some.add(reader.apply(row));
-      }
-    });
+    table
+        .rows()
+        .forEach(
+            row -> {
+              if (some.size() < 2) {
+                some.add(reader.apply(row));
+              }
+            });
     return some.size() < 2 && (some.contains("") || table.size() >= FEWEST_PLACEHOLDERS);
   }
 

@@ -1,12 +1,10 @@
 package io.trainyard.data.folder;
 
-import java.util.function.Function;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,7 @@ record ListedGroups(
   private static final int MAX_CANDIDATES = 10;
 
   /** Lower than for rows: no model learns from the column, so grouping by it loses nothing. */
-  private static final int FEWEST_IDS = 10;
+  private static final int FEWEST_IDS = 6;
 
   /** With fewer, the ids are those of the classes, and cannot be in all three splits. */
   private static final int IDS_OF_LABEL = 3;
@@ -46,7 +45,10 @@ record ListedGroups(
    */
   static ListedGroups of(
       List<Listing> tables,
-      @Nullable LabelTable labels, Function<String, Optional<String>> classOf, FileNames files, @Nullable String asked,
+      @Nullable LabelTable labels,
+      Function<String, Optional<String>> classOf,
+      FileNames files,
+      @Nullable String asked,
       boolean test)
       throws IOException {
     if (asked == null && !tables.isEmpty() && !test) {
@@ -82,7 +84,8 @@ record ListedGroups(
   }
 
   private static Optional<RepeatedIds> detected(
-      Listing table, @Nullable LabelTable labels, Function<String, Optional<String>> classOf) throws IOException {
+      Listing table, @Nullable LabelTable labels, Function<String, Optional<String>> classOf)
+      throws IOException {
     boolean numbers = labels != null && labels.numberName().isPresent();
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
     table.columns().stream()
@@ -90,7 +93,8 @@ record ListedGroups(
             one ->
                 one.cells().size() >= FEWEST_IDS
                     && (labels == null || !labels.hasColumn(one.column()))
-                    && !one.hasMarks() && mayHaveIds(one, table))
+                    && !one.hasMarks()
+                    && mayHaveIds(one, table))
         .sorted(Comparator.comparing(one -> IdName.of(one.column())))
         .limit(MAX_CANDIDATES)
         .forEach(
@@ -109,9 +113,7 @@ record ListedGroups(
         .forEach(
             row -> {
               String label =
-                  (labels == null
-                          ? classOf.apply(table.nameIn(row))
-                          : labels.of(table, row))
+                  (labels == null ? classOf.apply(table.nameIn(row)) : labels.of(table, row))
                       .orElse(null);
               if (label != null) {
                 different.add(

@@ -1,7 +1,7 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** What tables say about each file that they list, such as its label or its group. */
 final class ListedValues<T> {
+  /** From so many namesakes on, each split counts its files anew. */
+  private static final int NUMBERED_ANEW = 3;
+
   private final Map<Listing, Map<String, T>> byTable = new LinkedHashMap<>();
   private final FileNames files;
 
@@ -39,10 +42,10 @@ final class ListedValues<T> {
   /** The first table that lists the file decides. */
   Optional<Found<T>> find(ArchivePath file, DestinationSplit split) {
     return tables().stream()
-        
         .flatMap(
             table ->
-                table.namesOf(file).stream().filter(name -> !files.repeatInSplits() || means(table, name, split))
+                table.namesOf(file).stream()
+                    .filter(name -> files.namesakes() == 0 || means(table, name, split))
                     .map(of(table)::get)
                     .filter(Objects::nonNull)
                     .map(value -> new Found<>(table, value)))
@@ -50,7 +53,10 @@ final class ListedValues<T> {
   }
 
   /** Of namesakes, a table means those of its own split, unless a path names another one. */
-  private static boolean means(Listing table, String name, DestinationSplit split) {
-    return SplitName.of(name.substring(0, name.lastIndexOf('/') + 1)).or(table::split).orElse(split) == split;
+  private boolean means(Listing table, String name, DestinationSplit split) {
+    return SplitName.of(name.substring(0, name.lastIndexOf('/') + 1))
+            .or(table::split)
+            .orElse(files.namesakes() < NUMBERED_ANEW ? split : DestinationSplit.TRAINING)
+        == split;
   }
 }

@@ -110,7 +110,8 @@ final class Listing {
 
   static Optional<DestinationSplit> splitOf(ArchivePath table) {
     List<String> folders = table.folders();
-    return SplitName.of(table.file())
+    // CIFAR-10 has trainLabels.csv.
+    return SplitName.of(table.file().replaceAll("(?<=[a-z])(?=[A-Z])", "_"))
         .or(
             () ->
                 folders.isEmpty()

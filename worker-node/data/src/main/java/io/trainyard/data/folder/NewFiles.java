@@ -187,7 +187,9 @@ public final class NewFiles {
                     cells -> joined(row, added.apply(cells)));
               }
             });
-    for (Listing other : all.stream().filter(one -> one.equals(table) || isTrainingBeside(one, table)).toList()) { Map<String, ArchivePath> its = named(other);
+    for (Listing other :
+        all.stream().filter(one -> one.equals(table) || isTrainingBeside(one, table)).toList()) {
+      Map<String, ArchivePath> its = named(other);
       other.rows().forEach(row -> unlisted.remove(its.get(other.nameIn(row))));
     }
     for (ArchivePath file : unlisted) {
@@ -201,7 +203,8 @@ public final class NewFiles {
 
   /** The folder of a competition also has the files to learn from, which nobody asks about. */
   private static boolean isTrainingBeside(Listing other, Listing asked) {
-    return asked.split().equals(Optional.of(DestinationSplit.TEST)) && other.split().filter(split -> split != DestinationSplit.TEST).isPresent();
+    return asked.split().equals(Optional.of(DestinationSplit.TEST))
+        && other.split().filter(split -> split != DestinationSplit.TEST).isPresent();
   }
 
   /** Of train/1.jpg and test/1.jpg, test.csv means the second. */
@@ -220,7 +223,8 @@ public final class NewFiles {
 
   private ItemSink.@Nullable LabelColumn labelColumn(Listing table) {
     return new LabelColumns(table, LabelChoice.DETECTED)
-        .classes(/* needed= */ true).or(() -> table.columns().stream().filter(TagSurvey::hasUsualName).findFirst())
+        .classes(/* needed= */ true)
+        .or(() -> table.columns().stream().filter(TagSurvey::hasUsualName).findFirst())
         .filter(column -> column.cells().stream().anyMatch(classes::contains))
         .map(column -> new ItemSink.LabelColumn(column.column(), table.find(column.column())))
         .orElse(null);

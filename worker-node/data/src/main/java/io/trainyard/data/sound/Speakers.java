@@ -24,7 +24,8 @@ final class Speakers {
   private static final Pattern WORDS = Pattern.compile("[\\s._-]+");
 
   /** Edge Impulse numbers the segments of one recording. */
-  private static final Pattern SEGMENT = Pattern.compile("\\.s\\d+\\.\\w+$");
+  private static final Pattern SEGMENT =
+      Pattern.compile("(\\.\\w+\\.ingestion-[\\w-]+)?\\.s\\d+\\.\\w+$");
 
   /** Such as take2, v3 or B. */
   private static final Pattern COUNTER =

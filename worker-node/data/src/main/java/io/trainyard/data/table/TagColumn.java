@@ -28,10 +28,12 @@ final class TagColumn {
     List<TagSurvey> all =
         table.layout().names().stream().map(name -> survey(table, name, options)).toList();
     String label = Objects.requireNonNullElse(options.label(), "");
-    List<TagSurvey> flags =
-        label.equals(added) ? FlagColumns.among(all) : FlagColumns.named(label, all);
-    if (!flags.isEmpty() && table.layout().find(List.of(label))[0] < 0) {
-      return flags;
+    if (table.layout().find(List.of(label))[0] < 0) {
+      List<TagSurvey> flags =
+          label.equals(added) ? FlagColumns.among(all) : FlagColumns.named(label, all);
+      if (!flags.isEmpty()) {
+        return flags;
+      }
     }
     return named(table, options).map(List::of).orElseGet(() -> TagSurvey.choose(all));
   }

@@ -1,7 +1,5 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.table.column.IdName;
-import java.util.OptionalInt;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
@@ -10,6 +8,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.leak.RepeatedIds;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagCells;
@@ -22,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,6 +40,7 @@ final class TagTable implements Closeable {
   private static final String ADDED = "tags";
 
   private final List<TagSurvey> columns;
+  private final Map<String, ColumnUse> uses;
   private final Path folder;
   private final TagLabel label;
   private final boolean joinsRows;
@@ -53,6 +54,7 @@ final class TagTable implements Closeable {
   /** Throws INVALID_DATASET unless it is clear where the tags are. */
   TagTable(ProfiledTable table, UploadOptions options, Path folder) {
     this.columns = TagColumn.find(table, options, ADDED);
+    this.uses = options.columnUses();
     this.folder = folder;
     String added = table.layout().find(List.of(ADDED))[0] < 0 ? ADDED : "all " + ADDED + " joined";
     TagSurvey first = columns.get(0);
@@ -75,9 +77,9 @@ final class TagTable implements Closeable {
     Map<String, String> fields = options.fields();
     fields.put("label", label.column());
     if (!leftOut.isEmpty()) {
-      Map<String, ColumnUse> uses = new TreeMap<>(options.columnUses());
-      leftOut.forEach(column -> uses.put(column, ColumnUse.LEFT_OUT));
-      fields.put("columnUses", Json.text(uses));
+      Map<String, ColumnUse> all = new TreeMap<>(uses);
+      leftOut.forEach(column -> all.put(column, ColumnUse.LEFT_OUT));
+      fields.put("columnUses", Json.text(all));
     }
     return UploadOptions.of(fields);
   }
@@ -143,19 +145,29 @@ final class TagTable implements Closeable {
   }
 
   /** Whether the column id numbers the rows, and one such as post_id decides all other cells. */
-  private static boolean hasRowIds(ProfiledTable table, int column) throws IOException {
+  private boolean hasRowIds(ProfiledTable table, int column) throws IOException {
     List<String> names = table.header();
-    OptionalInt owner = IntStream.range(0, names.size()).filter(at -> !isRowId(names.get(at)) && !isAbout(names.get(at), names.get(column)) && IdName.of(names.get(at)) != IdName.OTHER).findFirst();
+    OptionalInt owner =
+        IntStream.range(0, names.size())
+            .filter(
+                at ->
+                    !isRowId(names.get(at))
+                        && !isAbout(names.get(at), names.get(column))
+                        && IdName.of(names.get(at)) != IdName.OTHER)
+            .findFirst();
     if (owner.isEmpty() || names.stream().noneMatch(TagTable::isRowId)) {
       return false;
     }
     ToLongFunction<List<String>> item = itemOf(table, column, true);
     Map<Long, Long> items = new HashMap<>();
     boolean[] decides = {true};
-    table.forEach(row -> {
-      long own = item.applyAsLong(row);
-      decides[0] &= items.computeIfAbsent(RepeatedIds.key(row.get(owner.getAsInt())), first -> own) == own;
-    });
+    table.forEach(
+        row -> {
+          long own = item.applyAsLong(row);
+          decides[0] &=
+              items.computeIfAbsent(RepeatedIds.key(row.get(owner.getAsInt())), first -> own)
+                  == own;
+        });
     return decides[0];
   }
 
@@ -164,11 +176,16 @@ final class TagTable implements Closeable {
   }
 
   /** A hash of a row without its tag, the id of that tag, and a counter of the rows. */
-  private static ToLongFunction<List<String>> itemOf(ProfiledTable table, int column, boolean rowIds) {
+  private ToLongFunction<List<String>> itemOf(ProfiledTable table, int column, boolean rowIds) {
     List<String> names = table.header();
     int[] own =
         IntStream.range(0, names.size())
-            .filter(at -> !isAbout(names.get(at), names.get(column)) && !(rowIds && isRowId(names.get(at)))).toArray();
+            .filter(
+                at ->
+                    !isAbout(names.get(at), names.get(column))
+                        && !(rowIds && isRowId(names.get(at))))
+            .filter(at -> uses.get(names.get(at)) != ColumnUse.LEFT_OUT)
+            .toArray();
     return row ->
         IntStream.of(own).mapToLong(at -> RepeatedIds.key(row.get(at))).reduce(0, SeedMixer::mix);
   }

@@ -5,10 +5,12 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.cell.YesNoCells;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,8 +18,8 @@ import java.util.stream.IntStream;
 
 /** Columns that each say whether an item has one label, which is the name of the column. */
 public final class FlagColumns {
-  private static final Pattern SET = Pattern.compile("1[.,]0*|[xX✓✔]");
-  private static final Pattern UNSET = Pattern.compile("0[.,]0*|-?");
+  private static final Pattern SET = Pattern.compile("1([.,]0*)?([eE]\\+0+)?|[xX✓✔]");
+  private static final Pattern UNSET = Pattern.compile("0([.,]0*)?([eE]\\+0+)?|-?");
 
   private FlagColumns() {}
 
@@ -36,19 +38,38 @@ public final class FlagColumns {
     }
     long used =
         best.stream().filter(one -> one.cells().stream().anyMatch(FlagColumns::isSet)).count();
-    return used > 1 ? best : List.of();
+    // Roboflow marks the files without a label.
+    return used > 1
+        ? best.stream().filter(one -> !one.column().equals("Unlabeled")).toList()
+        : List.of();
   }
 
-  /** The columns that a label such as "late,broken" names; empty unless it names several flags. */
+  /**
+   * The columns that a label such as "late,broken" names; empty unless it names several. Throws
+   * INVALID_DATASET if one has no flags.
+   */
   public static List<TagSurvey> named(String label, List<TagSurvey> columns) {
     List<String> names = List.of(label.split(",", -1));
     List<TagSurvey> found =
         columns.stream()
             .filter(
                 one -> names.stream().map(String::strip).anyMatch(one.column()::equalsIgnoreCase))
-            .filter(one -> one.cells().stream().allMatch(FlagColumns::isFlag))
             .toList();
-    return found.size() == names.size() && found.size() > 1 ? found : List.of();
+    if (found.size() != names.size() || found.size() < 2) {
+      return List.of();
+    }
+    found.forEach(FlagColumns::requireFlags);
+    return found;
+  }
+
+  private static void requireFlags(TagSurvey column) {
+    Optional<String> other = column.cells().stream().filter(cell -> !isFlag(cell)).findFirst();
+    if (other.isPresent()) {
+      throw DatasetErrors.invalidOption(
+          "label",
+          "Each of several columns of labels has 0 or 1, but %s has \"%s\"."
+              .formatted(Words.printable(column.column()), Words.printable(other.get())));
+    }
   }
 
   /** Joins the labels of a row whose columns have these names. */

@@ -112,7 +112,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     if (combinations(",").findAny().isEmpty()
         && cellsWith(";") == 0
         && cells.stream().allMatch(cell -> cell.length() < 500 && WORDS.matcher(cell).matches())
-        && combines(" ") && combinesFreely()) {
+        && combines(" ")
+        && combinesFreely()) {
       return " ";
     }
     long commas = cellsWith(",");
@@ -125,7 +126,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
 
   /** Names such as "Medium Low" or "Crime Fiction" have fewer combinations than words. */
   private boolean combinesFreely() {
-    long words = combinations(" ").flatMap(cell -> TagCells.parse(cell, " ").stream()).distinct().count();
+    long words =
+        combinations(" ").flatMap(cell -> TagCells.parse(cell, " ").stream()).distinct().count();
     return combinations(" ").count() >= Math.min(words, ENOUGH_COMBINATIONS);
   }
 
@@ -181,7 +183,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
 
   /** Whether some cell has several tags, or the user has said so, and not just denied blanks. */
   public boolean hasLists() {
-    return (asked != null && !new TagSurvey(column, cells, null).separator().equals(" ")) || combinations(separator()).findAny().isPresent();
+    return (asked != null && !new TagSurvey(column, cells, null).separator().equals(" "))
+        || combinations(separator()).findAny().isPresent();
   }
 
   /** Shows a guess about the separator, or that none was found. */
@@ -236,6 +239,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
 
   /** Whether cells list several things, as the ids of an item's tags do. */
   public boolean hasMarks() {
-    return Stream.of(",", ";", TagLabel.JOINER).anyMatch(mark -> 10 * cells.stream().filter(cell -> cell.contains(mark)).count() > cells.size());
+    return Stream.of(",", ";", TagLabel.JOINER)
+        .anyMatch(
+            mark -> 10 * cells.stream().filter(cell -> cell.contains(mark)).count() > cells.size());
   }
 }

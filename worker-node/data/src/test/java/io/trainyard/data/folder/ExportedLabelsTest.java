@@ -73,11 +73,12 @@ class ExportedLabelsTest extends ExportFixture {
     assertThat(read().balance().counts()).extracting(ClassCount::test).containsExactly(0L, 3L, 0L);
   }
 
-  @Test
-  void aNamesakeAmongTheTestFilesGetsNoLabelOfTheTrainingTable() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"train.csv", "trainLabels.csv", "labels.csv"})
+  void aNamesakeAmongTheTestFilesGetsNoLabelOfTheTrainingTable(String name) throws IOException {
     add(9, i -> "train/" + i + ".png");
     add(3, i -> "test/" + i + ".png");
-    table("train.csv", "id,label", 9, i -> i + "," + CLASSES.get(i % 3));
+    table(name, "id,label", 9, i -> i + "," + CLASSES.get(i % 3));
 
     assertThat(read().items()).isEqualTo(9);
   }
@@ -209,7 +210,11 @@ class ExportedLabelsTest extends ExportFixture {
   @Test
   void aPathNamesItsSplitWhateverTheTableIsCalled() throws IOException {
     add(12, i -> (i < 9 ? "train/" : "test/") + i % 9 + ".png");
-    table("train_test_labels.csv", "file,label", 12, i -> (i < 9 ? "train/" : "test/") + i % 9 + ".png," + CLASSES.get(i % 3));
+    table(
+        "train_test_labels.csv",
+        "file,label",
+        12,
+        i -> (i < 9 ? "train/" : "test/") + i % 9 + ".png," + CLASSES.get(i % 3));
 
     assertThat(read().testItems()).isEqualTo(3);
   }

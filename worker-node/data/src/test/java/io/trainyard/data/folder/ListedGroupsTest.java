@@ -1,11 +1,12 @@
 package io.trainyard.data.folder;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,9 @@ class ListedGroupsTest extends ExportFixture {
                 + CLASSES.get(i / SLICES % 3)
                 + ".1a2b"
                 + i / SLICES
-                + "c.s"
+                + "c.wav."
+                + i
+                + "f.ingestion-7f-x.s"
                 + i % SLICES
                 + ".wav");
 
@@ -123,7 +126,11 @@ class ListedGroupsTest extends ExportFixture {
   @Test
   void theIdsOfTagsAreNoGroups() throws IOException {
     add(FILES, i -> "all/" + i + ".png");
-    table("labels.csv", "file,labels,label_id", FILES, i -> "%d.png,a%d|b%d,1%2$d;2%3$d".formatted(i, i % 4, i % 3));
+    table(
+        "labels.csv",
+        "file,labels,label_id",
+        FILES,
+        i -> "%d.png,a%d|b%d,1%2$d;2%3$d".formatted(i, i % 4, i % 3));
 
     assertThat(codes(read("predict=tags"))).doesNotContain("IDS_GROUPED", "IDS_APART");
   }

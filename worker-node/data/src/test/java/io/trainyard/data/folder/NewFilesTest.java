@@ -105,10 +105,12 @@ class NewFilesTest extends ExportFixture implements ItemSink {
 
   @Test
   void theFilesOfAnotherBatchAreAnsweredToo() throws IOException {
-    predict(".png", () -> {
-      table("batch1.csv", "id", 2, i -> "n" + i);
-      table("batch2.csv", "id", 2, i -> "n" + (2 + i));
-    });
+    predict(
+        ".png",
+        () -> {
+          table("batch1.csv", "id", 2, i -> "n" + i);
+          table("batch2.csv", "id", 2, i -> "n" + (2 + i));
+        });
 
     assertThat(rows).hasSize(5);
   }

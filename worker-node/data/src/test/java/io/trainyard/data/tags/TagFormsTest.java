@@ -1,7 +1,8 @@
 package io.trainyard.data.tags;
 
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -128,7 +130,15 @@ class TagFormsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0", "1.0, 0.0", "x, ''", "True, False", "WAHR, FALSCH", "yes, no"})
+  @CsvSource({
+    "1, 0",
+    "1.0, 0.0",
+    "1E+00, 0E+00",
+    "x, ''",
+    "True, False",
+    "WAHR, FALSCH",
+    "yes, no"
+  })
   void inAColumnForEach(String set, String unset) throws IOException {
     assertHasTheTags(read(String.join(",", TAGS), i -> flags(i, set, unset)));
   }
@@ -195,7 +205,9 @@ class TagFormsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "very good/good/very bad/bad", "Low/Medium Low/Medium/Medium High/High", "Science Fiction/Science/Fiction/Crime/Crime Fiction",
+        "very good/good/very bad/bad",
+        "Low/Medium Low/Medium/Medium High/High",
+        "Science Fiction/Science/Fiction/Crime/Crime Fiction",
         "red apple/green apple/red pear/green pear",
         "science fiction/drama/science fiction, drama"
       })
@@ -253,9 +265,34 @@ class TagFormsTest {
   @Test
   void rowsWithIdsOfTheirOwnAreJoinedOnlyIfAnotherIdDecidesTheirCells() throws IOException {
     int[] id = {0};
-    Function<Integer, IntFunction<Stream<String>>> rows = posts -> i -> tagsOf(i).stream().map(tag -> id[0]++ + "," + i % posts + "," + tag);
+    Function<Integer, IntFunction<Stream<String>>> rows =
+        posts -> i -> tagsOf(i).stream().map(tag -> id[0]++ + "," + i % posts + "," + tag);
 
-    assertThat(read(table("id,post_id,tag", rows.apply(ITEMS)), Optional.empty()).items()).isEqualTo(140);
-    assertThat(read(table("id,shop_id,tag", rows.apply(7)), Optional.empty()).items()).isEqualTo(240);
+    assertThat(read(table("id,post_id,tag", rows.apply(ITEMS)), Optional.empty()).items())
+        .isEqualTo(140);
+    assertThat(read(table("id,shop_id,tag", rows.apply(7)), Optional.empty()).items())
+        .isEqualTo(240);
+  }
+
+  @Test
+  void aNamedColumnWithAnotherCellThanAFlagIsRefusedWithIt() {
+    assertThatThrownBy(
+            () ->
+                read(
+                    "late,rude",
+                    i -> i % 2 + (i == 5 ? ",about 0" : "," + i / 2 % 2),
+                    "label=late,rude"))
+        .hasMessageEndingWith("but rude has \"about 0\".");
+  }
+
+  @Test
+  void aColumnThatIsLeftOutKeepsNoRowsApart() throws IOException {
+    DatasetFile table =
+        table(
+            "time,tag",
+            i -> tagsOf(i).stream().map(tag -> tag.length() + tag.charAt(0) + "," + tag));
+
+    assertThat(read(table, Optional.empty(), "columnUses={\"time\":\"LEFT_OUT\"}").items())
+        .isEqualTo(140);
   }
 }

@@ -70,7 +70,8 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
                         Remedy.cloneWith(
                             Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
                         values)
-                    : FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
+                    : FindingCode.THRESHOLD_WOULD_HELP.with(
+                        Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
   }
 
   /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */

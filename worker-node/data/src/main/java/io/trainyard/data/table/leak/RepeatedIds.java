@@ -139,7 +139,8 @@ public final class RepeatedIds {
     }
     if (name != IdName.OTHER) {
       boolean enough =
-          ids >= (name == IdName.ID ? fewestIds : MIN_INDIVIDUALS) && 5 * repeats >= rows;
+          ids >= (name == IdName.ID ? fewestIds : Math.min(fewestIds, MIN_INDIVIDUALS))
+              && 5 * repeats >= rows;
       if (!enough || !labelsDifferAtMost(LOOSE)) {
         return Certainty.NONE;
       }
