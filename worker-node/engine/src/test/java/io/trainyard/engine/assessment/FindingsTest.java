@@ -145,9 +145,9 @@ class FindingsTest {
             .learning(10, 0.01);
 
     Assessment before = training.assess();
-    Assessment after = training.with(before.findings().get(0).remedy().request()).assess();
+    Assessment after = training.with(Map.of("classWeights", "balanced")).assess();
 
-    assertThat(before.findings()).extracting(Finding::code).containsExactly("RARE_CLASS_MISSED");
+    assertThat(before.findings()).extracting(Finding::code).containsExactly("THRESHOLD_WOULD_HELP");
     ClassFigures rare = before.classes().get(1);
     assertThat(before.findings().get(0).text())
         .contains(

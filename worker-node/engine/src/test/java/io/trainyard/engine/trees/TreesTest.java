@@ -56,7 +56,9 @@ class TreesTest {
   @Test
   void theMeanThatARowLearnsFromDoesNotDependOnItsOwnLabel() {
     int[] values = IntStream.range(0, 40).map(row -> row % 4).toArray();
-    double[] labels = IntStream.range(0, 40).mapToDouble(row -> row % 4).toArray();
+    // With so much noise, the smoothing of all rows stays, too.
+    double[] labels =
+        IntStream.range(0, 40).mapToDouble(row -> row % 4 + row / 4 % 2 * 9).toArray();
     double[] changed = labels.clone();
     // The mean of all rows stays.
     changed[0] += 8;
@@ -64,7 +66,15 @@ class TreesTest {
     CategoryMeans before = new CategoryMeans(0, 4, values, labels);
     CategoryMeans after = new CategoryMeans(0, 4, values, changed);
 
-    assertThat(after.ofRow(0)).isEqualTo(before.ofRow(0)).isNegative();
+    assertThat(after.ofRow(0)).isEqualTo(before.ofRow(0)).isNotZero();
     assertThat(after.numbers()[2]).isGreaterThan(before.numbers()[2]);
+  }
+
+  @Test
+  void theMeansOfACategoryThatDecidesTheLabelAreHardlySmoothed() {
+    int[] values = IntStream.range(0, 40).map(row -> row % 4).toArray();
+    double[] labels = Arrays.stream(values).asDoubleStream().toArray();
+
+    assertThat(new CategoryMeans(0, 4, values, labels).numbers()[2]).isBetween(-1.5f, -1.45f);
   }
 }
