@@ -171,8 +171,8 @@ use_window() {
   echo "MEASURED: desktop: $(since "$from") s from the click until the window shows its content"
   window=$(on_screen xdotool search --sync --onlyvisible --name '^Trainyard$' | head -n 1)
   on_screen xdotool windowmove "$window" 0 0 windowsize "$window" 1280 800 windowfocus "$window"
-  look overview
-  on_screen xdotool key --clearmodifiers ctrl+2
+  look home
+  on_screen xdotool key --clearmodifiers ctrl+n
   look form
   # The middle card is the MLP. Enter starts the training.
   on_screen xdotool mousemove 740 160 click 1

@@ -1,29 +1,63 @@
 package io.trainyard.desktop.control;
 
 import java.io.File;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
+import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File and folder dialogs that start in the user's home folder. The working directory is the
- * installation folder, which is of no use here.
+ * File and folder dialogs that start where the last one ended, at first in the user's home folder.
  */
 public final class FileChoosers {
+  private static final StringProperty FOLDER = new SimpleStringProperty("");
+
   private FileChoosers() {}
+
+  /** The window stores it between its starts. */
+  public static StringProperty lastFolder() {
+    return FOLDER;
+  }
 
   public static FileChooser file(String title) {
     FileChooser chooser = new FileChooser();
     chooser.setTitle(withoutDots(title));
-    chooser.setInitialDirectory(home());
+    chooser.setInitialDirectory(start());
     return chooser;
   }
 
-  public static DirectoryChooser folder(String title) {
+  /** Null if the user cancels, as are the answers of the other dialogs. */
+  public static @Nullable File save(FileChooser chooser, @Nullable Window owner) {
+    return remembered(chooser.showSaveDialog(owner));
+  }
+
+  public static @Nullable File open(FileChooser chooser, @Nullable Window owner) {
+    return remembered(chooser.showOpenDialog(owner));
+  }
+
+  public static @Nullable List<File> openSeveral(FileChooser chooser, Window owner) {
+    List<File> files = chooser.showOpenMultipleDialog(owner);
+    Stream.ofNullable(files).flatMap(List::stream).limit(1).forEach(FileChoosers::remembered);
+    return files;
+  }
+
+  public static @Nullable File folder(String title, Window owner) {
     DirectoryChooser chooser = new DirectoryChooser();
     chooser.setTitle(withoutDots(title));
-    chooser.setInitialDirectory(home());
-    return chooser;
+    chooser.setInitialDirectory(start());
+    return remembered(chooser.showDialog(owner));
+  }
+
+  static @Nullable File remembered(@Nullable File chosen) {
+    if (chosen != null) {
+      FOLDER.set(Objects.requireNonNullElse(chosen.getParent(), ""));
+    }
+    return chosen;
   }
 
   /** The titles are often those of the button, whose dots announce this very dialog. */
@@ -31,9 +65,12 @@ public final class FileChoosers {
     return title.endsWith("…") ? title.substring(0, title.length() - 1) : title;
   }
 
-  /** Null if there is no home folder, because JavaFX rejects a missing one. */
-  private static @Nullable File home() {
-    File home = new File(System.getProperty("user.home", ""));
-    return home.isDirectory() ? home : null;
+  /** Null if neither exists, because JavaFX rejects a missing folder. */
+  private static @Nullable File start() {
+    return Stream.of(FOLDER.get(), System.getProperty("user.home", ""))
+        .map(File::new)
+        .filter(File::isDirectory)
+        .findFirst()
+        .orElse(null);
   }
 }

@@ -13,7 +13,7 @@ public final class KeyboardShortcutsCard {
   private record Key(String name, String keys) {}
 
   private static List<Key> keys(Translations texts) {
-    String pages = ShortcutTexts.of(texts, "1") + " … " + ShortcutTexts.of(texts, "8");
+    String pages = ShortcutTexts.of(texts, "1") + " … " + ShortcutTexts.of(texts, "4");
     return List.of(
         new Key("places", pages),
         new Key("find", ShortcutTexts.of(texts, "K")),

@@ -61,15 +61,15 @@ public final class ServiceProblems {
       all.add(
           new Entry(
               StatusTone.WARNING,
-              texts.get("overview.fault", String.join(", ", lost)),
-              texts.get("overview.workerLost", lost.size())));
+              texts.get("home.fault", String.join(", ", lost)),
+              texts.get("home.workerLost", lost.size())));
     }
     return all;
   }
 
   private static String title(Translations texts, String service) {
     return service.equals("workers")
-        ? texts.get("overview.faultOfWorkers")
-        : texts.get("overview.fault", ServiceNames.title(texts, service));
+        ? texts.get("home.faultOfWorkers")
+        : texts.get("home.fault", ServiceNames.title(texts, service));
   }
 }

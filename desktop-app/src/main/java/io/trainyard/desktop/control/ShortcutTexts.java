@@ -10,11 +10,6 @@ public final class ShortcutTexts {
 
   private ShortcutTexts() {}
 
-  /** Like {@link #of}, but short enough for the side bar: ^K or ⌘K. */
-  public static String symbols(String key) {
-    return (MAC ? "⌘" : "^") + key;
-  }
-
   /** The shortcut that combines this key with Ctrl, or with Cmd on macOS. */
   public static String of(Translations texts, String key) {
     return MAC ? "⌘" + key : texts.get("help.control") + "+" + key;

@@ -28,7 +28,7 @@ public record FileButtons(Translations texts, Consumer<List<Path>> open) {
   public Button file() {
     return button(
         "models.openFile",
-        owner -> FileChoosers.file(texts.get("models.openFile")).showOpenMultipleDialog(owner));
+        owner -> FileChoosers.openSeveral(FileChoosers.file(texts.get("models.openFile")), owner));
   }
 
   public Button folder() {
@@ -47,11 +47,11 @@ public record FileButtons(Translations texts, Consumer<List<Path>> open) {
     chooser
         .getExtensionFilters()
         .add(new FileChooser.ExtensionFilter(texts.get("models.pictures"), endings));
-    return chooser.showOpenMultipleDialog(owner);
+    return FileChoosers.openSeveral(chooser, owner);
   }
 
   private @Nullable List<File> chooseFolder(Window owner) {
-    File folder = FileChoosers.folder(texts.get("models.openFolder")).showDialog(owner);
+    File folder = FileChoosers.folder(texts.get("models.openFolder"), owner);
     return folder == null ? null : List.of(folder);
   }
 

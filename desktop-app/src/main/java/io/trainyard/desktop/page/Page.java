@@ -11,7 +11,7 @@ import javafx.scene.Node;
  */
 public interface Page extends AutoCloseable {
 
-  /** The side bar entry; the page of a run belongs to {@link PageName#RUNS}. */
+  /** The page of a run goes by the name of its place, {@link PageName#MODELS}. */
   PageName name();
 
   /** The title in the top bar, which follows changes. */

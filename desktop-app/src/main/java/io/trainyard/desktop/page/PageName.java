@@ -1,37 +1,36 @@
 package io.trainyard.desktop.page;
 
+import java.util.List;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
-/** The entries of the side bar, in order. Ctrl+1 to Ctrl+8 open all but the last. */
+/** The pages of the window. Each belongs to a place, which is an entry of the side bar. */
 public enum PageName {
-  OVERVIEW(1, "overview.title", Material2OutlinedAL.HOME),
-  TRAINING(2, "training.title", Material2OutlinedAL.ADD),
-  RUNS(3, "runs.title", Material2MZ.NOTES),
-  COMPARE(4, "compare.title", Material2OutlinedMZ.SHOW_CHART),
-  DATASETS(5, "datasets.title", Material2OutlinedAL.LAYERS),
-  MODELS(6, "models.title", Material2OutlinedAL.ALL_INBOX),
-  SERVICES(7, "services.title", Material2OutlinedAL.DNS),
-  SEARCHES(8, "search.title", Material2OutlinedMZ.TUNE),
-  SETTINGS(0, "settings.title", Material2OutlinedMZ.SETTINGS);
+  HOME("home.title", Material2OutlinedAL.HOME),
+  DATA("datasets.title", Material2OutlinedAL.LAYERS),
+  MODELS("models.title", Material2OutlinedAL.ALL_INBOX),
+  SERVICES("services.title", Material2OutlinedAL.DNS),
+  SETTINGS("settings.title", Material2OutlinedMZ.SETTINGS),
+  TRAINING("training.title", Material2OutlinedAL.ADD),
+  COMPARE("compare.title", Material2OutlinedMZ.SHOW_CHART),
+  SEARCH("search.new", Material2OutlinedMZ.TUNE);
 
-  private final int digit;
+  /** Ctrl+1 to Ctrl+4 open them. */
+  public static final List<PageName> PLACES = List.of(HOME, DATA, MODELS, SERVICES);
+
   private final String titleKey;
 
   @SuppressWarnings("ImmutableEnumChecker") // Icons are enum constants.
   private final Ikon icon;
 
-  PageName(int digit, String titleKey, Ikon icon) {
-    this.digit = digit;
+  PageName(String titleKey, Ikon icon) {
     this.titleKey = titleKey;
     this.icon = icon;
   }
 
-  /** The digit that opens the page together with Ctrl; 0 for none. */
-  public int digit() {
-    return digit;
+  public PageName place() {
+    return PLACES.contains(this) || this == SETTINGS ? this : MODELS;
   }
 
   /** The resource bundle key of the title. */

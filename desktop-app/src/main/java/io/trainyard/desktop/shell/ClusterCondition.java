@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * The state of the connection and of the cluster as one, from which the side bar and the status bar
- * take their words and their colour.
+ * The state of the connection and of the cluster as one, from which the side bar takes its words
+ * and its colour.
  *
  * @param word one word for the state
  * @param facts the first problem, or what else there is to say in a few words

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.ShortenedTextTooltips;
 import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.desktop.home.WindowBounds;
@@ -17,6 +18,7 @@ import javafx.stage.Window;
 
 /** The main window with its position, theme and language. */
 final class MainWindow {
+  private static final String FOLDER = "folder";
   private static final double MIN_WIDTH = 1024;
   private static final double MIN_HEIGHT = 680;
 
@@ -50,6 +52,7 @@ final class MainWindow {
     session.activeTheme().theme().addListener((o, before, now) -> StyleSheets.apply(scene, now));
     Window.getWindows().addListener((ListChangeListener<Window>) change -> applyThemeToPopups());
     session.preferences().settings().addListener((o, before, now) -> changed(before, now));
+    FileChoosers.lastFolder().set(session.preferences().view(FOLDER, String.class, ""));
     memory.restore(session.preferences().get().window());
   }
 
@@ -57,6 +60,7 @@ final class MainWindow {
   void close() {
     WindowBounds bounds = memory.current();
     session.preferences().change(settings -> settings.withWindow(bounds));
+    session.preferences().remember(FOLDER, FileChoosers.lastFolder().get());
     layout.close();
   }
 
@@ -102,7 +106,7 @@ final class MainWindow {
 
   void show() {
     stage.show();
-    layout.open(PageName.OVERVIEW);
+    layout.open(PageName.HOME);
   }
 
   WindowContent layout() {

@@ -6,11 +6,10 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.compare.ComparePage;
 import io.trainyard.desktop.page.datasets.DatasetsPage;
-import io.trainyard.desktop.page.models.ModelsPage;
-import io.trainyard.desktop.page.overview.OverviewPage;
+import io.trainyard.desktop.page.home.HomePage;
 import io.trainyard.desktop.page.run.RunPage;
 import io.trainyard.desktop.page.runs.RunsPage;
-import io.trainyard.desktop.page.search.SearchesPage;
+import io.trainyard.desktop.page.search.SearchPage;
 import io.trainyard.desktop.page.services.ServicesPage;
 import io.trainyard.desktop.page.settings.SettingsPage;
 import io.trainyard.desktop.page.training.NewTrainingPage;
@@ -40,15 +39,15 @@ final class Pages implements AutoCloseable {
 
   private Page create(PageName name) {
     return switch (name) {
-      case OVERVIEW -> new OverviewPage(context);
+      case HOME -> new HomePage(context);
       case TRAINING -> new NewTrainingPage(context);
-      case RUNS -> new RunsPage(context);
+      case MODELS -> new RunsPage(context);
       case COMPARE -> new ComparePage(context);
-      case DATASETS -> new DatasetsPage(context);
-      case MODELS -> new ModelsPage(context);
+      case DATA -> new DatasetsPage(context);
+
       case SERVICES ->
           new ServicesPage(context, session.localCluster(), session.browser(), otherClusters.get());
-      case SEARCHES -> new SearchesPage(context);
+      case SEARCH -> new SearchPage(context);
       case SETTINGS -> new SettingsPage(context, session.home());
     };
   }
@@ -66,12 +65,12 @@ final class Pages implements AutoCloseable {
     return (SelectedRunsPage) get(PageName.COMPARE);
   }
 
-  SearchesPage searches() {
-    return (SearchesPage) get(PageName.SEARCHES);
+  SearchPage searches() {
+    return (SearchPage) get(PageName.SEARCH);
   }
 
   DatasetsPage datasets() {
-    return (DatasetsPage) get(PageName.DATASETS);
+    return (DatasetsPage) get(PageName.DATA);
   }
 
   NewTrainingPage training() {

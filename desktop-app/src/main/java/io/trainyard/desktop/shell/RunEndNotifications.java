@@ -107,6 +107,6 @@ final class RunEndNotifications {
     List<String> ids = comparable(runs).stream().map(RunView::runId).toList();
     return Comparison.allows(ids.size())
         ? new Action(texts.get("runs.compare"), () -> context.navigation().compare(ids))
-        : new Action(texts.get("shell.showRuns"), () -> context.navigation().open(PageName.RUNS));
+        : new Action(texts.get("shell.showRuns"), () -> context.navigation().open(PageName.MODELS));
   }
 }

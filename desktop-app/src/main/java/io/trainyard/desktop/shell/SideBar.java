@@ -3,7 +3,6 @@ package io.trainyard.desktop.shell;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
@@ -24,7 +23,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.SVGPath;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The list of pages, and below it the state of the cluster. */
+/** The places, and below it the state of the cluster. */
 final class SideBar implements AutoCloseable {
   private final PageContext context;
   private final Translations texts;
@@ -57,13 +56,9 @@ final class SideBar implements AutoCloseable {
     clusterFacts.setMinHeight(Label.USE_PREF_SIZE);
     node.getStyleClass().add("side-bar");
     node.getChildren().add(brand());
-    for (PageName name : PageName.values()) {
-      if (name.digit() > 0) {
-        node.getChildren().add(item(name, ShortcutTexts.symbols(Integer.toString(name.digit()))));
-      }
-    }
+    PageName.PLACES.forEach(name -> node.getChildren().add(item(name)));
     VBox.setVgrow(notifications, Priority.ALWAYS);
-    VBox below = new VBox(8, clusterCard(), item(PageName.SETTINGS, ""));
+    VBox below = new VBox(8, clusterCard(), item(PageName.SETTINGS));
     node.getChildren().addAll(notifications, below);
   }
 
@@ -78,11 +73,11 @@ final class SideBar implements AutoCloseable {
     return brand;
   }
 
-  private ToggleButton item(PageName name, String key) {
+  private ToggleButton item(PageName name) {
     String title = texts.get(name.titleKey());
     HBox inside =
         LabelFactory.line(10, new FontIcon(name.icon()), LabelFactory.of(title, "side-word"));
-    inside.getChildren().addAll(LabelFactory.spacer(), LabelFactory.of(key, "side-key"));
+
     ToggleButton item = new ToggleButton();
     item.setGraphic(inside);
     inside.prefWidthProperty().bind(item.widthProperty().subtract(20));

@@ -1,10 +1,8 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.page.Page;
-import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.Node;
@@ -14,7 +12,6 @@ import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The title and the actions of the page, and the search. */
@@ -35,9 +32,8 @@ final class TopBar {
         }
       };
   private final Button search;
-  private final Button newTraining;
 
-  TopBar(Translations texts, Runnable find, Runnable train) {
+  TopBar(Translations texts, Runnable find) {
     node.getStyleClass().add("top-bar");
     title.getStyleClass().add("page-title");
     title.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
@@ -59,8 +55,6 @@ final class TopBar {
     // The actions of a page need the space more than the word does.
     search.setMinWidth(ICON_ONLY);
     inside.prefWidthProperty().bind(search.widthProperty().subtract(24));
-    newTraining = Buttons.primary(Material2AL.ADD, texts.get("training.title"), train);
-    newTraining.setId("new-training");
   }
 
   Node node() {
@@ -83,9 +77,5 @@ final class TopBar {
     node.getChildren().addAll(page.titleExtras());
     node.getChildren().addAll(LabelFactory.spacer(), search);
     node.getChildren().addAll(page.actions());
-    if (page.name() == PageName.OVERVIEW
-        || (page.name() == PageName.RUNS && page.actions().isEmpty())) {
-      node.getChildren().add(newTraining);
-    }
   }
 }

@@ -69,7 +69,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private @Nullable PageName pageAfterStart;
 
   /** The page from which the cluster was started. */
-  private PageName startedFrom = PageName.OVERVIEW;
+  private PageName startedFrom = PageName.HOME;
 
   WindowContent(ApplicationSession session, Translations texts) {
     this.session = session;
@@ -93,7 +93,7 @@ final class WindowContent implements Navigation, AutoCloseable {
             () -> new OtherClustersCard(context, () -> start(this::startContainers)));
     side = new SideBar(context, notifications.node());
     search = new QuickSearch(context, this::focusContent);
-    top = new TopBar(texts, search::open, () -> open(PageName.TRAINING));
+    top = new TopBar(texts, search::open);
     status = new StatusBar(context);
     welcome =
         new WelcomePanel(
@@ -150,17 +150,15 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   PageName currentPage() {
-    return visiblePage == null ? PageName.OVERVIEW : visiblePage.name();
+    return visiblePage == null ? PageName.HOME : visiblePage.name();
   }
 
   /** Binds the keyboard shortcuts, and follows the keyboard focus. */
   void bindKeys(Scene scene) {
     contentFocus.follow(scene);
     scene.getAccelerators().clear();
-    for (PageName name : PageName.values()) {
-      if (name.digit() > 0) {
-        key(scene, KeyCode.valueOf("DIGIT" + name.digit()), () -> open(name));
-      }
+    for (PageName name : PageName.PLACES) {
+      key(scene, KeyCode.valueOf("DIGIT" + (PageName.PLACES.indexOf(name) + 1)), () -> open(name));
     }
     key(scene, KeyCode.K, search::open);
     key(scene, KeyCode.N, () -> open(PageName.TRAINING));
@@ -186,8 +184,8 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openSearch(String searchId) {
+    open(PageName.SEARCH);
     pages.searches().openSearch(searchId);
-    open(PageName.SEARCHES);
   }
 
   @Override
@@ -213,7 +211,7 @@ final class WindowContent implements Navigation, AutoCloseable {
         WaitingDataCard.namesOf(files),
         files,
         () -> {
-          open(PageName.DATASETS);
+          open(PageName.DATA);
           pages.datasets().add(files);
         });
   }
@@ -248,13 +246,13 @@ final class WindowContent implements Navigation, AutoCloseable {
     if (!welcome.isBusy()) {
       begin.run();
     }
-    open(PageName.OVERVIEW);
+    open(PageName.HOME);
     startedFrom = from;
   }
 
   private void openPageAfterStart() {
-    pageAfterStart = startedFrom == PageName.OVERVIEW ? currentPage() : startedFrom;
-    startedFrom = PageName.OVERVIEW;
+    pageAfterStart = startedFrom == PageName.HOME ? currentPage() : startedFrom;
+    startedFrom = PageName.HOME;
     connectionChanged();
   }
 
@@ -275,7 +273,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     }
     boolean same = visiblePage == page;
     visiblePage = page;
-    side.choose(page.name());
+    side.choose(page.name().place());
     updateContent();
     top.show(page, content.getChildren().contains(page.node()));
     if (!same) {
@@ -351,7 +349,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     }
     // A switch of the mode stops the master on purpose.
     banner.getChildren().setAll(welcome.isBusy() ? List.of() : lostBanner.nodes(state));
-    status.refresh();
+
     side.refresh();
     updateContent();
     // A cluster that is starting answers before its workers can train.

@@ -76,7 +76,7 @@ public record EstimateTexts(Translations texts) {
     return texts.get("result.expected");
   }
 
-  /** "91 %" or "error 12,400", for lists. */
+  /** "91 %" or "off by 12,400", for lists. */
   public String figure(RunView run) {
     return figure(of(run).orElse(null), run.testScore());
   }

@@ -144,23 +144,6 @@ public final class RunTexts {
         && progress.phase() == RunProgress.Phase.TESTING;
   }
 
-  /**
-   * The remaining time at the average speed so far; empty while it is too early for an estimate.
-   */
-  public static Optional<Duration> remaining(RunView run, Instant now) {
-    Optional<PreparationProgress> preparation = PreparationProgress.of(run);
-    if (preparation.isPresent()) {
-      return preparation.map(PreparationProgress::left);
-    }
-    Instant started = run.startedAt();
-    double share = progress(run);
-    if (run.state() != RunState.RUNNING || started == null || share < 0.02 || share >= 1) {
-      return Optional.empty();
-    }
-    double spent = Duration.between(started, now).toMillis();
-    return Optional.of(Duration.ofMillis((long) (spent * (1 - share) / share)));
-  }
-
   /** The end of the run. If it ended without an event, the time when that was noticed. */
   public static Instant endedAt(RunView run) {
     Instant ended = run.endedAt();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
-import io.trainyard.desktop.page.overview.OverviewPage;
+import io.trainyard.desktop.page.home.HomePage;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.page.runs.RunsPage;
@@ -56,7 +56,7 @@ class SmallWindowTest {
       List<String> cutOff = new ArrayList<>();
       for (Function<PageContext, Page> page :
           List.<Function<PageContext, Page>>of(
-              OverviewPage::new, RunsPage::new, NewTrainingPage::new)) {
+              HomePage::new, RunsPage::new, NewTrainingPage::new)) {
         cutOff.addAll(WindowThread.get(() -> cutOff(page.apply(context))));
       }
 

@@ -181,7 +181,7 @@ class MainWindowTest {
     WindowThread.get(() -> press(KeyCode.K));
     assertThat(WindowThread.get(() -> node(".search-overlay").isVisible())).isTrue();
 
-    WindowThread.get(() -> press(KeyCode.DIGIT5));
+    WindowThread.get(() -> press(KeyCode.DIGIT2));
 
     assertThat(WindowThread.get(() -> node(".search-overlay").isVisible())).isFalse();
   }

@@ -24,8 +24,8 @@ class EstimateTextsTest {
   void listsShowTheRoundedEstimateOrElseTheTestScore() {
     Estimate error = new Estimate("error", 12_437, 11_000, 14_000, 41_000, 300, null, null);
 
-    assertThat(english.figure(error, null)).isEqualTo("error 12,400");
-    assertThat(german.figure(error, null)).isEqualTo("Fehler 12.400");
+    assertThat(english.figure(error, null)).isEqualTo("off by 12,400");
+    assertThat(german.figure(error, null)).isEqualTo("um 12.400 daneben");
     assertThat(english.figure(null, ScoreMetric.ACCURACY.of(0.5))).isEqualTo("50.00 %");
   }
 

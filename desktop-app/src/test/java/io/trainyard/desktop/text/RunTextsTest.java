@@ -9,7 +9,9 @@ import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.run.RemainingTime;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -84,7 +86,7 @@ class RunTextsTest {
 
     assertThat(new RunTexts(new Translations(Language.ENGLISH)).state(run)).isEqualTo("Encoding");
     assertThat(RunTexts.progress(run)).isEqualTo(0.25);
-    assertThat(RunTexts.remaining(run, Instant.EPOCH)).contains(Duration.ofSeconds(9));
+    assertThat(RemainingTime.of(run, new PointSeries(1000))).contains(Duration.ofSeconds(9));
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.DragEvent;
@@ -96,7 +97,7 @@ final class ControlCenterRobot implements AutoCloseable {
 
   /** Like a click, but also if the button has to be scrolled into view. */
   void fire(String query) {
-    Platform.runLater(((Button) awaited(query))::fire);
+    Platform.runLater(((ButtonBase) awaited(query))::fire);
   }
 
   Stage stage() {
@@ -230,17 +231,14 @@ final class ControlCenterRobot implements AutoCloseable {
     }
   }
 
-  /** The pages of the side bar, each with texts that it shows once it is loaded. */
+  /** The pages that have keys, each with texts that it shows once it is loaded. */
   static final List<Page> PAGES =
       List.of(
-          new Page(KeyCode.DIGIT1, List.of("Storage", "Recently ended")),
-          new Page(KeyCode.DIGIT2, List.of("What will happen", "Multi-layer perceptron")),
+          new Page(KeyCode.DIGIT1, List.of("Drop a folder or a file", "Latest models")),
+          new Page(KeyCode.N, List.of("What will happen", "Multi-layer perceptron")),
           new Page(KeyCode.DIGIT3, List.of("window-run", "Succeeded")),
-          new Page(KeyCode.DIGIT4, List.of("Add a run…")),
-          new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Your data", "Your model: ")),
-          new Page(KeyCode.DIGIT6, List.of("window-run", "Your image")),
-          new Page(KeyCode.DIGIT7, List.of("SQLite and files", "Switch to the cluster")),
-          new Page(KeyCode.DIGIT8, List.of("New search", "Validation accuracy")),
+          new Page(KeyCode.DIGIT2, List.of("synthetic-digits", "Select all", "Your model: ")),
+          new Page(KeyCode.DIGIT4, List.of("SQLite and files", "Switch to the cluster")),
           new Page(KeyCode.COMMA, List.of("Clusters", "Appearance")));
 
   /** A page: the key that opens it together with Ctrl, and some of its texts. */

@@ -3,6 +3,7 @@ package io.trainyard.window;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.javafx.css.StyleManager;
 import io.trainyard.acceptance.ShellCommand;
 import io.trainyard.acceptance.TestCluster;
@@ -68,16 +69,16 @@ class DesktopIT {
   }
 
   @Test
-  void theListOfModelsShowsTheSizeOfTheStoredFile() {
-    long bytes =
+  void oneClickOpensAModelWhichShowsTheSizeOfItsFile() {
+    JsonNode trained =
         CLUSTER.getJson("/api/v1/runs").findParents("runId").stream()
             .filter(run -> run.path("name").asText().equals("window-run"))
             .findFirst()
-            .orElseThrow()
-            .at("/result/modelBytes")
-            .asLong();
-
-    open(ControlCenterRobot.PAGES.get(5));
+            .orElseThrow();
+    long bytes = trained.at("/result/modelBytes").asLong();
+    open(ControlCenterRobot.PAGES.get(0));
+    window().click("#" + trained.path("runId").asText());
+    window().click("#run-use");
 
     assertThat(bytes).isGreaterThan(1_000_000);
     window().awaitTexts(List.of(String.format(Locale.ROOT, "%.1f MB", bytes / 1e6)));

@@ -46,7 +46,7 @@ class LoopIT {
         add(window);
         window.click("#train-again");
 
-        window.awaitTexts(List.of("toys-model-2", "items that both were tested on", "flatters"));
+        window.awaitTexts(List.of("toys-mlp-2", "items that both were tested on", "flatters"));
       } finally {
         System.clearProperty(LIB);
       }
@@ -65,8 +65,9 @@ class LoopIT {
   private void correct(ControlCenterRobot window) {
     window.click("#result-mistakes");
     window.awaitTexts(List.of("ball/0.png", "brick/0.png"));
-    window.click(".review-tile .accept");
-    window.press(KeyCode.RIGHT);
+    window.click(".item-grid .accept");
+    window.awaitTexts(List.of("1 label corrected"));
+    window.click(".items-all");
     window.press(KeyCode.ENTER);
     window.awaitTexts(List.of("Now ball", "Now brick", "2 labels corrected"));
   }

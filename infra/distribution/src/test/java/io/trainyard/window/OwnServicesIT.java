@@ -52,7 +52,7 @@ class OwnServicesIT {
 
   @Test
   void onlyThePredictionsOfOthersKeepTheServicesRunning() throws Exception {
-    try (ControlCenterRobot window = open("Drop a folder or a file anywhere", "On demand")) {
+    try (ControlCenterRobot window = open("Drop a folder or a file anywhere", "embedded mode")) {
       window.drop(".top-bar", Path.of(table));
       window.awaitTexts(List.of("Your model: "));
       window.click("#train");
@@ -64,8 +64,8 @@ class OwnServicesIT {
     }
     awaitEnd();
 
-    try (ControlCenterRobot window = open("flats-model-1")) {
-      trainyard("predict", "flats-model-1", table);
+    try (ControlCenterRobot window = open("flats-mlp-1")) {
+      trainyard("predict", "flats-mlp-1", table);
       window.requestClose();
       window.awaitClosed();
     }
@@ -74,7 +74,7 @@ class OwnServicesIT {
 
   @Test
   void asksAboutTheRunOfAScriptAndLeavesWhatItHasNotStarted() throws Exception {
-    try (ControlCenterRobot window = open("On demand")) {
+    try (ControlCenterRobot window = open("embedded mode")) {
       submitEndlessRun();
       window.requestClose();
       window.answer("Cancel");
@@ -92,7 +92,7 @@ class OwnServicesIT {
     }
     trainyard("cancel", "endless");
 
-    try (ControlCenterRobot window = open("endless", "No active runs")) {
+    try (ControlCenterRobot window = open("endless", "Cancelled")) {
       window.requestClose();
       window.awaitClosed();
     }
@@ -102,14 +102,14 @@ class OwnServicesIT {
   @Test
   @Tag("long")
   void aLiveChartComesFromTheMasterAndAfterTheSwitchFromKafka() throws Exception {
-    try (ControlCenterRobot window = open("On demand")) {
+    try (ControlCenterRobot window = open("embedded mode")) {
       submitEndlessRun();
       window.click(".card.pickable");
       window.awaitTexts(List.of("Training loss"));
+      window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> window.textOf(".status-bar-line").matches("(?s).*live, [1-4]?\\d?\\d ms.*"));
-      window.press(KeyCode.CONTROL, KeyCode.DIGIT7);
+          .until(() -> window.page().matches("(?s).*Each takes [1-4]?\\d?\\d ms.*"));
       window.awaitTexts(List.of("SQLite and files", "metrics through the master."));
       assertThat(window.page()).doesNotContain("Topic", "Chunks", "kafka-1", "redis");
 
@@ -117,7 +117,9 @@ class OwnServicesIT {
       window.answer("Move the data and switch");
 
       window.awaitTexts(List.of("Moving your data"));
-      window.awaitTexts(List.of("cassandra-1", "trainyard.journal", "directly from Kafka"));
+      window.awaitTexts(List.of("cassandra-1", "directly from Kafka"));
+      window.fire("#service-details");
+      window.awaitTexts(List.of("trainyard.journal"));
     }
   }
 

@@ -9,6 +9,8 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -190,6 +192,29 @@ public final class DatasetsClient {
             .query("split", split)
             .query("item", positions.stream().map(String::valueOf).toList()),
         SampleList.class);
+  }
+
+  /** A page of the items that match; {@code limit} is at most {@link ItemList#MAX_ITEMS}. */
+  public ItemList listItems(String ref, ItemFilter filter, int offset, int limit) {
+    return calls.json(itemsCall(ref, filter, offset, limit), ItemList.class);
+  }
+
+  /** The same with only their labels and answers, up to {@link ItemList#MAX_BRIEF_ITEMS}. */
+  public ItemList listLabels(String ref, ItemFilter filter, int offset, int limit) {
+    return calls.json(itemsCall(ref, filter, offset, limit).query("brief", true), ItemList.class);
+  }
+
+  /** A new filter may read the whole dataset. */
+  private static Call itemsCall(String ref, ItemFilter filter, int offset, int limit) {
+    return Call.of(Route.DATASET_ITEMS, ref)
+        .query("label", filter.label())
+        .query("text", filter.text())
+        .query("model", filter.model())
+        .query("answer", filter.answer())
+        .query("only", filter.only())
+        .query("offset", offset)
+        .query("limit", limit)
+        .within(Duration.ofMinutes(2));
   }
 
   /** The default hyperparameters of each model type for this dataset, and the recommendation. */

@@ -126,7 +126,7 @@ public final class DatasetChanges implements AutoCloseable {
   }
 
   /** Names the keys that decide about an item; empty if the dataset cannot be changed. */
-  public String keysHint(boolean stored) {
+  String keysHint(boolean stored) {
     boolean proposes = runId.isPresent() && !(stored && labels().numbers());
     Stream<String> keys =
         Stream.of(

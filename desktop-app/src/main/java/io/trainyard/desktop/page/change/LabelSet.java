@@ -70,4 +70,15 @@ record LabelSet(List<String> stored, boolean tags) {
             .flatMap(label -> parts(label).stream());
     return Stream.concat(stored.stream().map(draft::nameOf), given).distinct().toList();
   }
+
+  /** A label that gains and loses the tags by which two others differ; else the second of these. */
+  String changedAlike(String label, String before, String after) {
+    Stream<String> kept =
+        parts(label).stream()
+            .filter(tag -> parts(after).contains(tag) || !parts(before).contains(tag));
+    Stream<String> gained = parts(after).stream().filter(tag -> !parts(before).contains(tag));
+    return tags
+        ? String.join(TagLabel.JOINER, Stream.concat(kept, gained).distinct().toList())
+        : after;
+  }
 }

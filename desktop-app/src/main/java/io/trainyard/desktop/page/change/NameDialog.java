@@ -8,11 +8,11 @@ import javafx.scene.Node;
 import javafx.scene.control.TextInputDialog;
 
 /** Asks for one line of text. Use it on the JavaFX thread. */
-final class NameDialog {
+public final class NameDialog {
   private NameDialog() {}
 
   /** Empty if the user cancels. A blank text is never valid. */
-  static Optional<String> ask(
+  public static Optional<String> ask(
       Node owner, Translations texts, String title, String text, Predicate<String> valid) {
     TextInputDialog dialog = new TextInputDialog(text);
     dialog.initOwner(owner.getScene().getWindow());

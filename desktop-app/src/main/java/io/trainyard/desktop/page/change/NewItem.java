@@ -2,13 +2,26 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.client.Proposals;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.KindView;
+import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An item that is not in the dataset yet.
@@ -17,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param cells of a row, or the beginning of a text; empty for an item that is drawn
  */
 record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, String> cells) {
+  private static final Logger LOG = LoggerFactory.getLogger(NewItem.class);
+
   /** Those without an answer come last. */
   static final Comparator<NewItem> MOST_USEFUL_FIRST =
       Comparator.comparing(NewItem::answer, Comparator.nullsLast(Proposals.MOST_DOUBTFUL_FIRST));
@@ -56,5 +71,39 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     return Stream.concat(
             best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))
         .collect(Collectors.joining(" · "));
+  }
+
+  ListedItem listed(DatasetChanges changes) {
+    Optional<DoubleFunction<Node>> drawing =
+        subject
+            .path()
+            .filter(any -> cells.isEmpty())
+            .map(file -> side -> preview(changes, file, side));
+    return new ListedItem(
+        review(changes),
+        name(),
+        remark(changes.context().texts()),
+        false,
+        cells,
+        drawing,
+        List.of());
+  }
+
+  /** Its drawing appears when the file is read. */
+  private Node preview(DatasetChanges changes, Path file, double side) {
+    PageContext context = changes.context();
+    StackPane frame = new StackPane();
+    KindView kind =
+        KindViews.of(changes.versions().get().map(all -> all.shown().kind()).orElse(""));
+    Optional<String> run = changes.runId();
+    context.start(
+        BackgroundTask.unlisted(
+                name(), progress -> kind.preview(file, context.connection().client().models(), run))
+            .onSuccess(
+                (Optional<ItemDrawing> found) ->
+                    found.ifPresent(
+                        one -> frame.getChildren().add(one.square(context.texts(), side))))
+            .onFailure(failure -> LOG.atDebug().setCause(failure).log("A new item is not drawn")));
+    return frame;
   }
 }

@@ -42,7 +42,7 @@ public final class NewItemsCard extends VBox {
   private final PageContext context;
   private final Translations texts;
   private final NewItemsViewModel viewModel;
-  private final NewItemList list;
+  private final ItemGallery list;
   private final Label hint = LabelFactory.wrapped("", "caption");
   private final Label limit = LabelFactory.wrapped("", "muted");
   private final ProgressMeter meter = new ProgressMeter();
@@ -59,7 +59,7 @@ public final class NewItemsCard extends VBox {
     this.context = changes.context();
     this.texts = context.texts();
     this.viewModel = new NewItemsViewModel(changes);
-    this.list = new NewItemList(changes);
+    this.list = new ItemGallery(changes);
     this.progress =
         LabelFactory.line(
             10, meter, small(Buttons.of(texts.get("change.stop"), viewModel.proposals()::cancel)));
@@ -157,14 +157,19 @@ public final class NewItemsCard extends VBox {
   }
 
   private void showItems(List<NewItem> items) {
-    list.show(items);
+    list.grid()
+        .show(new ItemSource.Loaded(items.stream().map(item -> item.listed(changes)).toList()));
     showState();
     // What the user is typing must not decide about items.
     if (!items.isEmpty()
         && isVisible()
         && getScene() != null
         && !(getScene().getFocusOwner() instanceof TextInputControl)) {
-      list.focusFirstOpen();
+      list.grid().requestFocus();
+      list.grid()
+          .moveTo(
+              viewModel.undecided().stream().findFirst().map(items::indexOf).orElse(0),
+              /* range= */ false);
     }
   }
 
@@ -177,9 +182,7 @@ public final class NewItemsCard extends VBox {
     boolean model = changes.runId().isPresent();
     String waiting =
         texts.get(
-                model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open)
-            + "\n"
-            + changes.keysHint(/* stored= */ false);
+            model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open);
     hint.setText(
         proposing
             ? texts.get("change.proposing")
@@ -202,7 +205,7 @@ public final class NewItemsCard extends VBox {
     String csv = LabelTable.of(changes.draft().get());
     FileChooser chooser = FileChoosers.file(texts.get("change.saveLabels"));
     chooser.setInitialFileName("labels.csv");
-    File destination = chooser.showSaveDialog(getScene().getWindow());
+    File destination = FileChoosers.save(chooser, getScene().getWindow());
     if (destination != null) {
       context.run(
           chooser.getTitle(),

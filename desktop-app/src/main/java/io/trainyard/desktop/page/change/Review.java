@@ -1,24 +1,16 @@
 package io.trainyard.desktop.page.change;
 
-import io.trainyard.contract.score.AssessedItem;
-import java.util.List;
 import java.util.Optional;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item that the user checks, and the ways to decide about it. Use it on the JavaFX thread.
+ * An item that the user checks. Use it on the JavaFX thread.
  *
  * @param label what the dataset has; null for a new item
  * @param answer what the model says; null if it says nothing
  */
-public record Review(
+record Review(
     DatasetChanges changes, Subject subject, @Nullable String label, @Nullable String answer) {
-
-  public static Review of(DatasetChanges changes, AssessedItem item) {
-    return new Review(changes, Subject.at(item.place()), item.actual(), item.predicted());
-  }
 
   Optional<Decision> decision() {
     return changes.draft().get().on(subject);
@@ -45,44 +37,14 @@ public record Review(
         .map(text -> changes.labels().map(text, changes.draft().get()::nameOf));
   }
 
-  void give(String right) {
-    if (renamed(label).equals(Optional.of(right))) {
-      decide(Decision.Action.CONFIRM);
-    } else {
-      changes.decide(Decision.label(subject, right));
-    }
+  /** The label that the dataset has, with the new names of the classes. */
+  String shownLabel() {
+    return renamed(label).orElse("");
   }
 
-  void decide(Decision.Action action) {
-    changes.decide(Decision.of(subject, action));
-  }
-
-  void takeBack() {
-    changes.change(draft -> draft.without(List.of(subject.key())));
-  }
-
-  /** Does what a key stands for, and returns whether the item is done with that. */
-  boolean pressed(KeyEvent key) {
-    if (changes.versions().get().isEmpty() || key.isShortcutDown() || key.isAltDown()) {
-      return false;
-    }
-    KeyCode code = key.getCode();
-    // The name of a key of the number pad ends with its digit, too.
-    String digit = code.isDigitKey() ? code.getName().substring(code.getName().length() - 1) : "";
-    String name = changes.labels().byDigit(changes.draft().get()).get(digit);
-    if (code == KeyCode.ENTER) {
-      proposal().filter(any -> decision().isEmpty()).ifPresent(this::give);
-    } else if (code == KeyCode.K && subject.stored()) {
-      decide(Decision.Action.CONFIRM);
-    } else if (code == KeyCode.DELETE || code == KeyCode.BACK_SPACE) {
-      decide(Decision.Action.LEAVE_OUT);
-    } else if (name != null) {
-      give(changes.labels().picked(current(), name));
-      // An item may need several tags.
-      return !changes.labels().tags();
-    } else {
-      return false;
-    }
-    return true;
+  Decision given(String right) {
+    return renamed(label).equals(Optional.of(right))
+        ? Decision.of(subject, Decision.Action.CONFIRM)
+        : Decision.label(subject, right);
   }
 }

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.change;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.score.AssessedItem;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,8 +25,8 @@ public record Subject(
     @Nullable Long modified,
     @Nullable Map<String, String> cells) {
 
-  public static Subject at(AssessedItem.Place place) {
-    return new Subject(place.split(), place.index(), null, null, null, null);
+  public static Subject at(String split, long index) {
+    return new Subject(split, index, null, null, null, null);
   }
 
   public static Subject ofFile(Path file) {

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
@@ -11,12 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.material2.Material2AL;
 
 /** The versions of a dataset with what each has changed, and its classes to rename or merge. */
 public final class VersionsCard extends VBox {
@@ -24,15 +21,8 @@ public final class VersionsCard extends VBox {
 
   private final DatasetChanges changes;
   private final Translations texts;
-  private final Runnable addItems;
 
-  /**
-   * Creates the card.
-   *
-   * @param addItems opens the place where the user adds items
-   */
-  public VersionsCard(DatasetChanges changes, Runnable addItems) {
-    this.addItems = addItems;
+  public VersionsCard(DatasetChanges changes) {
     this.changes = changes;
     this.texts = changes.context().texts();
     setId("versions");
@@ -47,11 +37,7 @@ public final class VersionsCard extends VBox {
     Optional<DatasetChanges.Versions> versions = changes.versions().get();
     Optional<String> limit = changes.limit().get();
     TitledCard card = new TitledCard(texts.get("change.versions"));
-    if (changes.takesItems()) {
-      Button add = Buttons.of(Material2AL.ADD, texts.get("change.newItems"), addItems);
-      add.getStyleClass().add("small");
-      card.withAction(add);
-    }
+
     versions.ifPresent(all -> fill(card, all));
     limit.ifPresent(why -> card.getChildren().add(LabelFactory.wrapped(why, "muted")));
     getChildren().setAll(versions.isPresent() || limit.isPresent() ? List.of(card) : List.of());

@@ -12,7 +12,9 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ImprovementLine;
+import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.run.ChartFactory;
 import io.trainyard.desktop.page.run.ChartPreferences;
 import io.trainyard.desktop.page.run.ComparisonCharts;
@@ -33,6 +35,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -61,6 +64,9 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
   private final ScrollPane tableScroll;
   private final VBox page = new VBox();
   private final Button add = new Button();
+  private final ToggleButton trying;
+  private final DatasetChanges changes;
+  private final TryPane tryPane;
 
   public ComparePage(PageContext context) {
     super(PageName.COMPARE, context.texts());
@@ -74,6 +80,9 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
     this.table = new CompareTable(texts, context.activeTheme());
     this.improvement = new ImprovementLine(context);
     this.tableScroll = new ScrollPane(table);
+    this.changes = new DatasetChanges(context);
+    this.tryPane = new TryPane(changes);
+    this.trying = new ToggleButton(texts.get("compare.try"));
     build();
     bind();
     refresh();
@@ -107,13 +116,20 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
             Material2OutlinedMZ.SHOW_CHART,
             texts.get("compare.start"),
             texts.get("compare.hint"),
-            Buttons.of(texts.get("runs.title"), () -> context.navigation().open(PageName.RUNS)));
-    List.of(charts, figures).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+            Buttons.of(
+                texts.get("models.title"), () -> context.navigation().open(PageName.MODELS)));
+    trying.setId("compare-try");
+    trying.getStyleClass().add("choice");
+    trying.setOnAction(event -> refresh());
+    VBox.setVgrow(tryPane, Priority.ALWAYS);
+    tryPane.visibleProperty().bind(nothing.visibleProperty().not().and(trying.selectedProperty()));
+    List.of(charts, figures, tryPane)
+        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
     nothing.managedProperty().bind(nothing.visibleProperty());
     nothing.visibleProperty().bind(Bindings.isEmpty(viewModel.runs()));
-    charts.visibleProperty().bind(nothing.visibleProperty().not());
-    figures.visibleProperty().bind(nothing.visibleProperty().not());
-    page.getChildren().addAll(nothing, runChips, charts, figures);
+    charts.visibleProperty().bind(nothing.visibleProperty().or(trying.selectedProperty()).not());
+    figures.visibleProperty().bind(charts.visibleProperty());
+    page.getChildren().addAll(nothing, runChips, charts, figures, tryPane);
     Stream.of("chart/chart.css", "page/run/run.css", "page/compare/compare.css")
         .map(StyleSheets::sheet)
         .forEach(page.getStylesheets()::add);
@@ -137,6 +153,12 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
     runChips.getChildren().setAll(runs.stream().map(this::chip).toList());
     curves.show(runs.stream().map(ComparedRun::curves).toList());
     showComparison(viewModel.comparison().get());
+    if (trying.isSelected()) {
+      tryPane.show(
+          runs.stream()
+              .flatMap(run -> context.connection().snapshot().get().run(run.runId()).stream())
+              .toList());
+    }
   }
 
   private Node chip(ComparedRun run) {
@@ -208,7 +230,7 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
 
   @Override
   public List<Node> actions() {
-    return List.of(add);
+    return List.of(trying, add);
   }
 
   @Override
@@ -231,6 +253,8 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
   public void close() {
     chartPreferences.save();
     curves.close();
+    tryPane.close();
+    changes.close();
     viewModel.close();
   }
 }

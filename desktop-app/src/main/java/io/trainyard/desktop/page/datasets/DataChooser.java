@@ -28,7 +28,7 @@ public record DataChooser(PageContext context) {
         .addAll(
             new FileChooser.ExtensionFilter(texts.get("datasets.kinds"), patterns),
             new FileChooser.ExtensionFilter(texts.get("datasets.allFiles"), "*"));
-    List<File> files = chooser.showOpenMultipleDialog(owner.getScene().getWindow());
+    List<File> files = FileChoosers.openSeveral(chooser, owner.getScene().getWindow());
     if (files != null) {
       context.navigation().addData(files.stream().map(File::toPath).toList());
     }
@@ -36,8 +36,7 @@ public record DataChooser(PageContext context) {
 
   void pickFolder(Node owner) {
     File folder =
-        FileChoosers.folder(context.texts().get("datasets.pick"))
-            .showDialog(owner.getScene().getWindow());
+        FileChoosers.folder(context.texts().get("datasets.pick"), owner.getScene().getWindow());
     if (folder != null) {
       context.navigation().addData(List.of(folder.toPath()));
     }

@@ -1,23 +1,28 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.change.ChangeBar;
 import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.ItemBrowser;
 import io.trainyard.desktop.page.change.NewItemsCard;
 import io.trainyard.desktop.page.change.VersionsCard;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -25,8 +30,11 @@ import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.material2.Material2AL;
@@ -37,7 +45,7 @@ public final class DatasetsPage extends TitledPage {
   /** Between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
 
-  private static final double NEW_ITEMS_HEIGHT = 340;
+  private static final int MAX_MODELS = 12;
   private static final Duration REFRESH_INTERVAL = Duration.seconds(3);
 
   private final PageContext context;
@@ -58,16 +66,22 @@ public final class DatasetsPage extends TitledPage {
   private final TrainBar trainBar;
   private final DatasetChanges changes;
   private final NewItemsCard newItems;
+  private final ItemBrowser browser;
+  private final CardTabs tabs = new CardTabs();
+  private final ToggleButton itemsTab;
+  private final ToggleButton addTab;
+  private final FlowPane models = new FlowPane(8, 4);
+  private final TitledCard modelsCard;
   private final VersionsCard versions;
   private final Timeline refreshTimer = new Timeline();
-  private boolean adding;
+  private List<Object> browsed = List.of();
 
   public DatasetsPage(PageContext context) {
     this(context, DatasetApi.of(context.connection()));
   }
 
   DatasetsPage(PageContext context, DatasetApi api) {
-    super(PageName.DATASETS, context.texts());
+    super(PageName.DATA, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.datasetTexts = new DatasetTexts(texts);
@@ -83,7 +97,12 @@ public final class DatasetsPage extends TitledPage {
     this.trainBar = new TrainBar(context, previewViewModel);
     this.changes = new DatasetChanges(context);
     this.newItems = new NewItemsCard(changes);
-    this.versions = new VersionsCard(changes, this::openNewItems);
+    this.versions = new VersionsCard(changes);
+    this.browser = new ItemBrowser(changes);
+    this.modelsCard = new TitledCard(texts.get("models.title"), models);
+    this.itemsTab = tabs.add(texts.get("change.items"), () -> {});
+    this.addTab = tabs.add(texts.get("change.newItems"), this::showSelected);
+    tabs.add(texts.get("datasets.about"), () -> {});
     DataChooser chooser = new DataChooser(context);
     this.actions =
         List.of(
@@ -100,13 +119,20 @@ public final class DatasetsPage extends TitledPage {
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     cards.setPadding(new Insets(0, SCROLL_BAR_GAP, 0, 0));
-    VBox.setMargin(scroll, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
-    VBox.setVgrow(scroll, Priority.ALWAYS);
+    StackPane.setMargin(scroll, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
+    StackPane views = new StackPane(browser, newItems, scroll);
+    views.setMinSize(0, 0);
+    VBox.setVgrow(views, Priority.ALWAYS);
+    browser.getStyleClass().add("card");
+    browser.visibleProperty().bind(tabs.visibleProperty().and(itemsTab.selectedProperty()));
+    newItems.visibleProperty().bind(tabs.visibleProperty().and(addTab.selectedProperty()));
+    scroll.visibleProperty().bind(browser.visibleProperty().or(newItems.visibleProperty()).not());
+    tabs.managedProperty().bind(tabs.visibleProperty());
+    tabs.getStyleClass().add("view-tabs");
+    tabs.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     VBox right =
-        new VBox(12, scroll, new ChangeBar(changes, node, /* savesOnly= */ true), trainBar);
-    newItems.setMinHeight(NEW_ITEMS_HEIGHT);
-    newItems.setPrefHeight(NEW_ITEMS_HEIGHT);
-    newItems.takeDropsOn(cards, this::openNewItems);
+        new VBox(12, tabs, views, new ChangeBar(changes, node, /* savesOnly= */ true), trainBar);
+    newItems.takeDropsOn(views, () -> addTab.setSelected(true));
     HBox.setHgrow(right, Priority.ALWAYS);
     right.setPrefWidth(600);
     right.setMinWidth(0);
@@ -127,7 +153,7 @@ public final class DatasetsPage extends TitledPage {
             (o, before, now) -> {
               if (!before.map(DatasetEntry::key).equals(now.map(DatasetEntry::key))) {
                 scroll.setVvalue(0);
-                adding = false;
+                itemsTab.setSelected(true);
               }
               showSelected();
             });
@@ -151,19 +177,20 @@ public final class DatasetsPage extends TitledPage {
     showSelected();
   }
 
-  private void openNewItems() {
-    adding = true;
-    showSelected();
-    scroll.setVvalue(0);
-  }
-
   private void showSelected() {
     DatasetEntry entry = viewModel.selected().get().orElse(null);
     String id =
         entry instanceof DatasetEntry.Stored stored
             ? changes.withUnsavedChanges(stored.view().id())
             : "";
-    changes.open(id, newestModelOf(id));
+    List<RunView> own =
+        entry instanceof DatasetEntry.Stored stored ? modelsOf(stored.view()) : List.of();
+    // A model of an earlier version still proposes labels, and can be trained again.
+    changes.open(id, own.stream().map(RunView::runId).findFirst());
+    tabs.setVisible(
+        entry instanceof DatasetEntry.Stored stored
+            && !KindViews.of(stored.view().kind()).forecasts());
+    browse(tabs.isVisible() ? id : "", own);
     trainBar.show(entry);
     if (changes.draft().get().changesAnything() && !changes.refusesAll()) {
       // It would train without the changes.
@@ -175,7 +202,7 @@ public final class DatasetsPage extends TitledPage {
       cards.getChildren().setAll(shown);
     }
     newItems.setActive(
-        refreshTimer.getStatus() == Animation.Status.RUNNING && shown.contains(newItems));
+        refreshTimer.getStatus() == Animation.Status.RUNNING && newItems.isVisible());
   }
 
   private List<Node> cardsOf(DatasetEntry entry) {
@@ -186,34 +213,59 @@ public final class DatasetsPage extends TitledPage {
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
       showItems(dataset);
-      return adding || changes.draft().get().addsItems()
-          ? List.of(newItems, items, versions, details.node())
-          : List.of(items, versions, details.node());
+      return List.of(modelsCard, versions, items, details.node());
     }
     return List.of(details.node());
   }
 
-  private Optional<String> newestModelOf(String datasetId) {
-    return context.connection().snapshot().get().runs().stream()
-        .filter(run -> run.result() != null && datasetId.equals(run.datasetId()))
-        .map(RunView::runId)
-        .findFirst();
+  /** The runs with a model of any version, the newest first. */
+  private List<RunView> modelsOf(DatasetView dataset) {
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    return snapshot.runs().stream()
+        .filter(run -> run.result() != null)
+        .filter(
+            run ->
+                dataset.id().equals(run.datasetId())
+                    || snapshot
+                        .datasets()
+                        .of(run)
+                        .replaceFirst("@\\d+$", "")
+                        .equals(dataset.name()))
+        .toList();
+  }
+
+  private void browse(String id, List<RunView> own) {
+    List<Object> next = List.of(id, own.stream().map(RunView::runId).toList());
+    if (!next.equals(browsed)) {
+      browsed = next;
+      String model =
+          own.stream()
+              .filter(run -> id.equals(run.datasetId()))
+              .map(RunView::runId)
+              .findFirst()
+              .orElse(null);
+      List<String> classes =
+          viewModel.selected().get().orElse(null) instanceof DatasetEntry.Stored stored
+              ? stored.view().labels()
+              : List.of();
+      browser.show(id, classes, new ItemFilter(null, null, model, null, null));
+      models
+          .getChildren()
+          .setAll(
+              own.stream()
+                  .limit(MAX_MODELS)
+                  .map(
+                      run ->
+                          Buttons.of(
+                              RunTexts.name(run), () -> context.navigation().openRun(run.runId())))
+                  .toList());
+      modelsCard.note().setText(own.isEmpty() ? texts.get("models.none") : "");
+    }
   }
 
   private void showItems(DatasetEntry.Stored dataset) {
-    items.setNote(texts.get("datasets.used", runsOn(dataset.view())));
-    viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
-  }
 
-  private long runsOn(DatasetView dataset) {
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
-    return snapshot.runs().stream()
-        .filter(
-            run ->
-                run.datasetId() == null
-                    ? dataset.hasName(snapshot.datasets().of(run))
-                    : dataset.id().equals(run.datasetId()))
-        .count();
+    viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
   }
 
   private void discard() {

@@ -5,6 +5,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -18,6 +19,8 @@ import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /** Invites the user to drop or choose data, or to take an example. The window takes the drop. */
 public final class DropInvitation extends VBox {
+  private final List<Node> forNewcomers;
+
   public DropInvitation(PageContext context) {
     Translations texts = context.texts();
     DataChooser chooser = new DataChooser(context);
@@ -36,15 +39,26 @@ public final class DropInvitation extends VBox {
             "example-mnist",
             texts.get("datasets.example.mnist"),
             () -> context.navigation().trainOn(TaskRequest.DEFAULT_DATASET));
+    Node icon = new FontIcon(Material2OutlinedMZ.SAVE_ALT);
+    Node examples = centred(LabelFactory.caption(texts.get("datasets.examples")), table, digits);
+    forNewcomers = List.of(icon, examples);
     getChildren()
         .addAll(
-            new FontIcon(Material2OutlinedMZ.SAVE_ALT),
+            icon,
             LabelFactory.wrapped(texts.get("datasets.invite"), "big-title"),
             LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted"),
             centred(file, folder),
-            centred(LabelFactory.caption(texts.get("datasets.examples")), table, digits));
+            examples);
     getStyleClass().add("invitation");
     setMinHeight(USE_PREF_SIZE);
+  }
+
+  /** Leaves the room to the user's models. */
+  public void setCompact(boolean compact) {
+    for (Node part : forNewcomers) {
+      part.setVisible(!compact);
+      part.setManaged(!compact);
+    }
   }
 
   private static Button example(String id, String title, Runnable take) {

@@ -36,8 +36,8 @@ final class TestSetFileButton {
 
   private void pick() {
     File file =
-        FileChoosers.file(texts.get("datasets.reading.test"))
-            .showOpenDialog(node.getScene().getWindow());
+        FileChoosers.open(
+            FileChoosers.file(texts.get("datasets.reading.test")), node.getScene().getWindow());
     choose(file == null ? null : file.toPath());
   }
 

@@ -6,7 +6,9 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.control.Buttons;
@@ -175,23 +177,27 @@ final class TrainBar extends VBox {
   private void showPlan() {
     if (answer != null && entry != null && isVisible()) {
       model.setText(
-          texts.get("datasets.recommended", name(), ExpectedTimeTexts.of(texts, answer.time())));
+          texts.get(
+              "datasets.recommended",
+              name(answer.plan().best().model()),
+              ExpectedTimeTexts.of(texts, answer.time())));
       plan.setText(answer.plan().sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.plan().best().choice()));
     }
   }
 
-  private String name() {
+  /** As the master will give it. */
+  private String name(ModelType type) {
     String dataset =
         entry instanceof DatasetEntry.Stored stored
             ? stored.view().name()
             : preview.name().get().strip();
-    return TrainingPlan.name(
+    return RunNames.next(
         dataset,
+        type,
         context.connection().snapshot().get().runs().stream()
             .map(RunView::name)
-            .filter(Objects::nonNull)
-            .toList());
+            .filter(Objects::nonNull));
   }
 
   /** Of the listed datasets, only one with further names can have a later version. */
@@ -208,14 +214,12 @@ final class TrainBar extends VBox {
     }
   }
 
-  /** The model keeps the name that was shown, also if the dataset is saved under another one. */
   private void train() {
-    String name = name();
-    whenSaved(DatasetView::id, dataset -> submit(dataset, name));
+    whenSaved(DatasetView::id, this::submit);
   }
 
-  private void submit(String dataset, String name) {
-    TaskRequest request = new TaskRequest(dataset, null, null, null, null, null, name, null, null);
+  private void submit(String dataset) {
+    TaskRequest request = new TaskRequest(dataset, null, null, null, null, null, null, null, null);
     submitting.set(true);
     context
         .run(

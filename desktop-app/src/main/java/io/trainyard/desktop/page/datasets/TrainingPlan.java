@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
@@ -19,14 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param weights those of the recommended encoder; null if there is none
  */
 record TrainingPlan(Translations texts, Recommendation best, @Nullable EncoderView weights) {
-  /**
-   * The name for the next model of a dataset. It has no model type, because the master may still
-   * choose another one.
-   */
-  static String name(String dataset, List<String> taken) {
-    String first = dataset + "-model-1";
-    return taken.contains(first) ? RunNames.ofClone(first, taken.stream()) : first;
-  }
 
   /** How the model is tested, what is downloaded, and what will make it worse. */
   String sentences(DatasetEntry entry) {

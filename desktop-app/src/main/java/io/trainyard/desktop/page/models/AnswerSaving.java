@@ -44,7 +44,7 @@ public record AnswerSaving(PageContext context) {
   }
 
   private void save(Node owner, FileChooser chooser, Content content) {
-    File destination = chooser.showSaveDialog(owner.getScene().getWindow());
+    File destination = FileChoosers.save(chooser, owner.getScene().getWindow());
     if (destination != null) {
       context.run(
           chooser.getTitle(),

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
@@ -16,12 +15,9 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +62,6 @@ record ModelRow(
     return EstimateTexts.isForecast(estimate);
   }
 
-  /** What models are ranked by: the estimate if they share its items, or else the test score. */
-  @Nullable Score rank(SharedItems shared) {
-    return estimate == null || shared.mixed().contains(datasetId) ? score : estimate.score();
-  }
-
   /** The model type and its encoder or trees. */
   String kindText(Translations texts) {
     return new RunTexts(texts).withTrees(RunTexts.model(kind, encoder), trees);
@@ -78,22 +69,6 @@ record ModelRow(
 
   private static @Nullable String encoderOf(Hyperparameters settings) {
     return Encoder.of(settings).map(Encoder::key).orElse(null);
-  }
-
-  /** Models in training, then finished ones, each newest first. */
-  static List<ModelRow> of(List<ModelView> models, List<RunView> runs, DatasetNames datasets) {
-    List<ModelRow> rows = new ArrayList<>();
-    Set<String> finished = new HashSet<>();
-    models.forEach(model -> finished.add(model.runId()));
-    for (RunView run : runs) {
-      if (!run.state().isTerminal()
-          && run.checkpoint() != null
-          && !finished.contains(run.runId())) {
-        rows.add(learning(run, run.checkpoint(), datasets));
-      }
-    }
-    models.forEach(model -> rows.add(finished(model, datasets)));
-    return rows;
   }
 
   /** The model of a run, or its newest checkpoint; empty if it has neither. */
@@ -122,7 +97,7 @@ record ModelRow(
             run.submittedAt()));
   }
 
-  private static ModelRow finished(ModelView model, DatasetNames datasets) {
+  static ModelRow finished(ModelView model, DatasetNames datasets) {
     return new ModelRow(
         model.runId(),
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),

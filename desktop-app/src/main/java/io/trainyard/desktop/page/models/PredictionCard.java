@@ -8,8 +8,8 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.change.SimilarPicturesRow;
 import io.trainyard.desktop.page.models.PredictionViewModel.DetailsFailure;
-import io.trainyard.desktop.page.result.PictureTiles;
 import io.trainyard.desktop.text.ClassAccuracyTexts;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
@@ -110,7 +110,7 @@ final class PredictionCard extends VBox {
       String why = texts.get("models.similarFailed", happened(found.failure()));
       similar.getChildren().add(LabelFactory.wrapped(why, "caption"));
     } else if (found.pictures().stream().anyMatch(place -> place.item() != null)) {
-      similar.getChildren().add(new PictureTiles(texts).similar(found.pictures()));
+      similar.getChildren().add(new SimilarPicturesRow(texts, found.pictures()));
     }
   }
 

@@ -18,22 +18,14 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Saves a finished model; each item says what its file is for. Use it on the JavaFX thread. */
-public final class SaveModelMenu extends MenuButton {
+final class SaveModelMenu extends MenuButton {
   private final PageContext context;
   private final Translations texts;
   private final ModelApi api;
   private final Function<FileChooser, @Nullable File> saveDialog;
   private @Nullable ModelRow shown;
 
-  /**
-   * Creates the menu.
-   *
-   * @param saveDialog asks for the file to write; null if the user cancels
-   */
-  public SaveModelMenu(PageContext context, Function<FileChooser, @Nullable File> saveDialog) {
-    this(context, ModelApi.of(context.connection()::client), saveDialog);
-  }
-
+  /** The dialog asks for the file to write, and gives null if the user cancels. */
   SaveModelMenu(
       PageContext context, ModelApi api, Function<FileChooser, @Nullable File> saveDialog) {
     super(context.texts().get("models.save"), new FontIcon(Material2MZ.SAVE_ALT));
@@ -52,7 +44,7 @@ public final class SaveModelMenu extends MenuButton {
   }
 
   /** Offers the model of a run that has succeeded. */
-  public void show(RunView run) {
+  void show(RunView run) {
     offer(ModelRow.of(run, context.connection().snapshot().get().datasets()).orElseThrow());
   }
 

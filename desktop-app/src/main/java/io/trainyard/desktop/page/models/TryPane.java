@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.kind.FileButtons;
@@ -12,7 +13,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.beans.Observable;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.Node;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the user try a model on what fits its data: a picture, a text, a row, recordings or a whole
- * file. The page Models shows several models in it side by side. Use it on the JavaFX thread.
+ * file. The page Compare shows several models in it side by side. Use it on the JavaFX thread.
  */
 public final class TryPane extends HBox implements AutoCloseable {
   private final DatasetChanges changes;
   private final PageContext context;
   private final Translations texts;
   private final TriedModels tried;
-  private final Consumer<String> remove;
+
   private final FileAnswers fileAnswers;
   private final HBox cards = new HBox(16);
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
@@ -49,21 +49,12 @@ public final class TryPane extends HBox implements AutoCloseable {
   }
 
   TryPane(DatasetChanges changes, ModelApi api) {
-    this(changes, api, new TriedModels(api, changes.context().tasks()), runId -> {});
-  }
 
-  /**
-   * Creates the pane for several models.
-   *
-   * @param remove receives the run whose card the user closes
-   */
-  TryPane(DatasetChanges changes, ModelApi api, TriedModels tried, Consumer<String> remove) {
     super(16);
     this.changes = changes;
     this.context = changes.context();
     this.texts = context.texts();
-    this.tried = tried;
-    this.remove = remove;
+    this.tried = new TriedModels(api, context.tasks());
     this.fileAnswers = new FileAnswers(context, api, this::showItem, this::closeFiles);
     setId("try-pane");
     setHgrow(cards, Priority.ALWAYS);
@@ -74,10 +65,10 @@ public final class TryPane extends HBox implements AutoCloseable {
     arrange();
   }
 
-  /** Shows the model of a run, or its newest checkpoint. The same run keeps its answers. */
-  public void show(RunView run) {
-    tried.show(
-        ModelRow.of(run, context.connection().snapshot().get().datasets()).stream().toList());
+  /** Shows the models of runs, or their newest checkpoints. The same runs keep their answers. */
+  public void show(List<RunView> runs) {
+    DatasetNames datasets = context.connection().snapshot().get().datasets();
+    tried.show(runs.stream().flatMap(run -> ModelRow.of(run, datasets).stream()).toList());
   }
 
   /**
@@ -101,7 +92,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     fileAnswers.stop();
   }
 
-  void takeDropsOn(Node area) {
+  private void takeDropsOn(Node area) {
     area.setOnDragOver(
         event -> {
           if (event.getDragboard().hasFiles() && !tried.models().isEmpty()) {
@@ -180,7 +171,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   private void showCards() {
     cards.getChildren().clear();
     for (PredictionViewModel model : tried.models()) {
-      Runnable close = tried.models().size() > 1 ? () -> remove.accept(model.runId()) : null;
+      Runnable close = tried.models().size() > 1 ? () -> tried.models().remove(model) : null;
       PredictionCard card = new PredictionCard(model, cards.getChildren().size(), texts, close);
       if (tried.models().size() == 1) {
         card.getChildren().add(new AddTriedItem(changes, model));

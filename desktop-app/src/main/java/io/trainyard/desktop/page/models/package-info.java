@@ -1,4 +1,4 @@
-/** The Models page: list, download, label and try models. */
+/** The tabs of a model that try it, and that save, label and share it. */
 @NullMarked
 package io.trainyard.desktop.page.models;
 

@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.ThresholdCurve;
@@ -13,6 +15,8 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.ItemBrowser;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
@@ -21,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.VBox;
 
@@ -34,9 +39,9 @@ final class AssessmentCard {
   private final ForecastView forecast;
   private final NumberErrorsView errors;
   private final ClassFiguresView classes;
-  private final RankedItemsView mistakes;
+  private final ItemBrowser mistakes;
   private final ImportanceView columns;
-  private final RankedItemsView doubtful;
+  private final Label members = LabelFactory.wrapped("", "muted");
   private final ThresholdView threshold;
   private final ConfusionView confusion;
 
@@ -47,9 +52,9 @@ final class AssessmentCard {
     CLASSES,
     MISTAKES,
     COLUMNS,
-    DOUBTFUL,
     THRESHOLD,
-    CONFUSION
+    CONFUSION,
+    MEMBERS
   }
 
   AssessmentCard(ResultViewModel viewModel, DatasetChanges changes) {
@@ -59,9 +64,9 @@ final class AssessmentCard {
     this.forecast = new ForecastView(context);
     this.errors = new NumberErrorsView(texts, context.activeTheme());
     this.classes = new ClassFiguresView(changes);
-    this.mistakes = new RankedItemsView(viewModel, changes, "mistakes");
+    this.mistakes = new ItemBrowser(changes);
     this.columns = new ImportanceView(texts);
-    this.doubtful = new RankedItemsView(viewModel, changes, "doubtful");
+
     this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
     this.confusion = new ConfusionView(changes);
     for (Tab tab : Tab.values()) {
@@ -69,10 +74,7 @@ final class AssessmentCard {
       tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));
       button(tab).setId("result-" + word);
     }
-    for (Tab list : List.of(Tab.MISTAKES, Tab.DOUBTFUL)) {
-      // The keys then work at once.
-      button(list).setOnAction(event -> (list == Tab.MISTAKES ? mistakes : doubtful).focusFirst());
-    }
+    button(Tab.MISTAKES).setOnAction(event -> mistakes.focusFirst());
   }
 
   PanelCard node() {
@@ -85,9 +87,9 @@ final class AssessmentCard {
       case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
       case ERRORS -> errors;
       case CLASSES -> classes.node();
-      case MISTAKES -> mistakes.node();
+      case MISTAKES -> mistakes;
       case COLUMNS -> columns.node();
-      case DOUBTFUL -> doubtful.node();
+      case MEMBERS -> new VBox(members);
       case THRESHOLD -> threshold;
       case CONFUSION -> confusion;
     };
@@ -126,7 +128,9 @@ final class AssessmentCard {
     offer(Tab.COLUMNS, !assessment.importance().isEmpty());
     columns.show(assessment.importance(), run.scoreMetric());
     showClasses(run, assessment);
-    showItems(assessment);
+    showMistakes(run, assessment);
+    members.setText(new EstimateTexts(texts).members(assessment).orElse(""));
+    offer(Tab.MEMBERS, !members.getText().isEmpty());
     tabs.keySet().stream()
         .filter(tab -> button(tab).isVisible())
         .findFirst()
@@ -153,19 +157,14 @@ final class AssessmentCard {
     offer(Tab.CONFUSION, hasClasses && !tags && confusion.show(run, assessment));
   }
 
-  void showItems(Assessment assessment) {
-    offer(Tab.MISTAKES, assessment.mistakes().total() > 0);
-    mistakes.show(assessment.mistakes(), wrongAnswers(assessment));
-    offer(Tab.DOUBTFUL, assessment.doubtfulLabels().total() > 0);
-    doubtful.show(assessment.doubtfulLabels(), assessment.doubtfulLabels().total());
-  }
-
-  /** 0 for a number, which is never quite right, and for tags, of which an item has several. */
-  private static long wrongAnswers(Assessment assessment) {
-    Estimate estimate = assessment.estimate();
-    return estimate != null && estimate.tags() != null
-        ? 0
-        : assessment.classes().stream().mapToLong(one -> one.items() - one.correct()).sum();
+  private void showMistakes(RunView run, Assessment assessment) {
+    boolean any =
+        offer(
+            Tab.MISTAKES, assessment.mistakes().total() + assessment.doubtfulLabels().total() > 0);
+    mistakes.show(
+        any ? Objects.requireNonNullElse(run.datasetId(), "") : "",
+        assessment.classes().stream().map(ClassFigures::name).toList(),
+        new ItemFilter(null, null, run.runId(), null, ItemFilter.Only.MISTAKES));
   }
 
   void openMistakes() {

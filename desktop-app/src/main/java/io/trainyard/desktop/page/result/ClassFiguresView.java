@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.desktop.control.LabelFactory;
@@ -9,7 +8,6 @@ import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.change.ClassMenu;
 import io.trainyard.desktop.page.change.DatasetChanges;
-import io.trainyard.desktop.page.change.ReviewTiles;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
@@ -22,12 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recall and precision of each class or tag, the lowest recall first. Items that are drawn, such as
- * photos, stand below their class, and the worst mistakes follow. Use it on the JavaFX thread.
+ * photos, stand below their class. Use it on the JavaFX thread.
  */
 final class ClassFiguresView {
   private static final int MAX_CLASSES = 100;
   private static final int MAX_SAMPLES = 10;
-  private static final int MAX_MISTAKES = 3;
 
   private final DatasetChanges changes;
   private final Translations texts;
@@ -72,7 +69,6 @@ final class ClassFiguresView {
               add(one);
               addSamples(one, samples);
             });
-    addMistakes(assessment.mistakes().items());
   }
 
   private void addSamples(ClassFigures one, List<ItemSample> samples) {
@@ -85,16 +81,6 @@ final class ClassFiguresView {
             .toArray(Node[]::new);
     if (tiles.length > 0) {
       list.addAcross(new TileLine(tiles), 1);
-    }
-  }
-
-  private void addMistakes(List<AssessedItem> mistakes) {
-    List<AssessedItem> worst = mistakes.stream().limit(MAX_MISTAKES).toList();
-    if (AssessedPictures.areDrawn(worst)) {
-      ReviewTiles tiles = new ReviewTiles(AssessedPictures.TILE_WIDTH);
-      new AssessedPictures(changes).fill(tiles, worst);
-      list.addAcross(LabelFactory.strong(texts.get("result.tab.mistakes")), 0);
-      list.addAcross(tiles, 0);
     }
   }
 

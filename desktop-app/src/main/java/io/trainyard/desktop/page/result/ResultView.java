@@ -45,10 +45,7 @@ public final class ResultView extends VBox {
     setVgrow(evidence.node(), Priority.ALWAYS);
     getStyleClass().add("run-column");
     getChildren().addAll(verdict, evidence.node());
-    viewModel
-        .assessment()
-        .addListener(
-            (o, before, now) -> now.ifPresent(next -> showAssessment(before.isEmpty(), next)));
+    viewModel.assessment().addListener((o, before, now) -> now.ifPresent(this::showAssessment));
     viewModel
         .threshold()
         .addListener(
@@ -71,18 +68,14 @@ public final class ResultView extends VBox {
     improvement.show(next.runId(), Optional.empty());
   }
 
-  private void showAssessment(boolean first, Assessment assessment) {
-    if (first) {
-      RunView shown = Objects.requireNonNull(run);
-      // The master adds what it knows about the dataset, and drops the advice that was taken.
-      if (!assessment.findings().isEmpty() || assessment.curve() != null) {
-        verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
-      }
-      verdict.showMembers(assessment);
-      evidence.show(shown, assessment);
-    } else {
-      evidence.showItems(assessment);
+  private void showAssessment(Assessment assessment) {
+    RunView shown = Objects.requireNonNull(run);
+    // The master adds what it knows about the dataset, and drops the advice that was taken.
+    if (!assessment.findings().isEmpty() || assessment.curve() != null) {
+      verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
     }
+    verdict.showWorstSeries(assessment);
+    evidence.show(shown, assessment);
   }
 
   private void apply(Remedy remedy) {
@@ -91,7 +84,7 @@ public final class ResultView extends VBox {
     } else if (remedy.action().equals(Remedy.ADD_DATA)) {
       addItems.run();
     } else if (remedy.action().equals(Remedy.LEAVE_OUT)) {
-      context.navigation().open(PageName.DATASETS);
+      context.navigation().open(PageName.DATA);
     } else if (remedy.request().get(Remedy.THRESHOLD) instanceof Number proposed) {
       viewModel.storeThreshold(proposed.doubleValue());
       evidence.openThreshold();

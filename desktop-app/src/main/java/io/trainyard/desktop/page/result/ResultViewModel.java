@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -32,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * The assessment of a run's model, and what the user does about it. Use it on the JavaFX thread.
  */
 final class ResultViewModel {
-  /** Each page of items costs the master a read of the dataset. */
-  static final int PAGE = 24;
 
   /** A model without a threshold answers the more probable class. */
   static final double NO_THRESHOLD = 0.5;
@@ -110,7 +106,7 @@ final class ResultViewModel {
 
   private Loaded fetch(RunView of) {
     try {
-      Assessment found = client().models().assessment(of.runId(), PAGE, 0);
+      Assessment found = client().models().assessment(of.runId(), 0, 0);
       Double stored = found.curve() == null ? null : client().models().find(of.runId()).threshold();
       return new Loaded(found, Objects.requireNonNullElse(stored, NO_THRESHOLD));
     } catch (TrainyardException e) {
@@ -140,27 +136,6 @@ final class ResultViewModel {
 
   private static boolean isNotFound(TrainyardException e) {
     return e.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;
-  }
-
-  /** Appends the next page to the mistakes and to the doubtful labels. */
-  void loadMoreItems() {
-    Assessment before = assessment.get().orElseThrow();
-    int offset = Math.max(before.mistakes().items().size(), before.doubtfulLabels().items().size());
-    request(
-        "result.more",
-        id -> client().models().assessment(id, PAGE, offset),
-        next ->
-            assessment.set(
-                Optional.of(
-                    before.withItems(
-                        joined(before.mistakes(), next.mistakes()),
-                        joined(before.doubtfulLabels(), next.doubtfulLabels()),
-                        before.columns()))));
-  }
-
-  private static ItemPage joined(ItemPage first, ItemPage next) {
-    return new ItemPage(
-        next.total(), Stream.concat(first.items().stream(), next.items().stream()).toList());
   }
 
   void storeThreshold(double value) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -67,11 +66,12 @@ final class VerdictCard extends VBox {
         .forEach(finding -> getChildren().add(line(finding)));
   }
 
-  /** Adds lines to the verdict that is shown, if the model has several series or members. */
-  void showMembers(Assessment assessment) {
-    Stream.of(words.series().worst(assessment), words.members(assessment))
-        .flatMap(Optional::stream)
-        .forEach(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
+  /** Adds a line to the verdict that is shown, if the model has several series. */
+  void showWorstSeries(Assessment assessment) {
+    words
+        .series()
+        .worst(assessment)
+        .ifPresent(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
   /** The verdict has the figures of the proposed threshold, or of none. */

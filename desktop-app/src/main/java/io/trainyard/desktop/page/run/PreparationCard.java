@@ -47,7 +47,7 @@ final class PreparationCard extends VBox {
           case ENCODING -> texts.get("run.encoding", now.done(), now.total());
         });
     Duration time = now.left();
-    left.setText(time == null ? "" : texts.get("overview.left", texts.formats().duration(time)));
+    left.setText(time == null ? "" : texts.get("home.left", texts.formats().duration(time)));
     meter.show(now.share());
     ModelChoice why = run.choice();
     choice.setText(why == null ? "" : ReasonTexts.of(texts, why));

@@ -4,11 +4,9 @@ import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries;
-import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Extremes;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.text.EstimateTexts;
@@ -33,7 +31,6 @@ record RunKeyFigures(
     RunTelemetry telemetry,
     Instant now,
     List<String> lostWorkers) {
-  private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** Charts show the whole length of a run with at most eight times as many iterations. */
   private static final long FEW_ITERATIONS = 5_000;
@@ -47,15 +44,6 @@ record RunKeyFigures(
 
   List<KeyFigure> all() {
     return List.of(epoch(), loss(), score(), speed(), remaining(), attempt());
-  }
-
-  /** Progress of the run, 0 to 1. */
-  double progress() {
-    if (run.state() == RunState.SUCCEEDED) {
-      return 1;
-    }
-    long total = totalIterations();
-    return total == 0 ? 0 : Math.min(1, iteration() / (double) total);
   }
 
   /** Total iterations of the run; 0 while unknown. */
@@ -108,7 +96,7 @@ record RunKeyFigures(
         // Metrics are newer than the run's progress.
         texts.get("run.figure.of", epoch, Math.max(epoch, EarlyStopping.plannedEpochs(run))),
         EarlyStopping.epochOf(run) == null
-            ? texts.get("run.figure.done", formats().percent(progress()))
+            ? texts.get("run.figure.done", formats().percent(RunTexts.progress(run)))
             : texts.get("run.figure.stoppedEarly"));
   }
 
@@ -224,33 +212,13 @@ record RunKeyFigures(
       String key = RunTexts.growsTrees(run) ? "run.figure.trees" : "run.figure.finishing";
       return figure("remaining", LocalFormats.NONE, texts.get(key));
     }
-    Duration left = remainingTime();
+    Duration left = RemainingTime.of(run, telemetry.trainingLoss()).orElse(null);
     return figure(
         "remaining",
         left == null ? LocalFormats.NONE : formats().duration(left),
         left == null
             ? texts.get("run.figure.noEstimate")
             : texts.get("run.figure.ends", formats().time(now.plus(left))));
-  }
-
-  /**
-   * Estimate from the iterations of the last minute, because the speed of a moment changes all the
-   * time; null while the run is not training.
-   */
-  private @Nullable Duration remainingTime() {
-    PointSeries points = telemetry.trainingLoss();
-    Point last = points.last();
-    if (run.state() != RunState.RUNNING || last == null) {
-      return null;
-    }
-    double minuteBefore = (last.atMillis() - MINUTE.toMillis()) / 1000.0;
-    Point first = points.nearest(Axis.TIME, 0, minuteBefore);
-    if (first == null || first.iteration() >= last.iteration()) {
-      return null;
-    }
-    double millis = Math.max(1, last.atMillis() - first.atMillis());
-    double each = millis / (last.iteration() - first.iteration());
-    return Duration.ofMillis(Math.round(Math.max(0, totalIterations() - iteration()) * each));
   }
 
   private KeyFigure attempt() {

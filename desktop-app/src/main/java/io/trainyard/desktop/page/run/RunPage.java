@@ -6,7 +6,9 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
+import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
@@ -15,7 +17,8 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.datasets.RunItemsView;
-import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
+import io.trainyard.desktop.page.runs.RunCommand;
+import io.trainyard.desktop.page.runs.RunCommandExecutor;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
@@ -28,9 +31,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
@@ -70,18 +73,18 @@ public final class RunPage implements SelectedRunsPage {
   private final PreparationCard preparation;
   private final RunItemsView items;
   private final RunStatePill pill;
-  private final ConfirmationBar confirmationBar;
+  private final RunCommandExecutor commands;
   private final RunViews views;
   private final VBox failure = new VBox();
   private final VBox page = new VBox();
-  private final Map<RunAction, Button> buttons = new EnumMap<>(RunAction.class);
+  private final Map<RunCommand, Button> buttons = new EnumMap<>(RunCommand.class);
   private final Button more = new Button();
   private final List<Node> actions = new ArrayList<>();
   private final Timeline refreshTimer =
       new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
 
   public RunPage(PageContext context, Consumer<String> browser) {
-    this(context, browser, FileChooser::showSaveDialog);
+    this(context, browser, FileChoosers::save);
   }
 
   /**
@@ -106,7 +109,7 @@ public final class RunPage implements SelectedRunsPage {
     this.preparation = new PreparationCard(texts);
     this.items = new RunItemsView(context);
     this.pill = new RunStatePill(texts);
-    this.confirmationBar = new ConfirmationBar(texts);
+    this.commands = new RunCommandExecutor(context);
     this.files =
         new RunFiles(
             context,
@@ -140,34 +143,48 @@ public final class RunPage implements SelectedRunsPage {
     failure.managedProperty().bind(failure.visibleProperty());
     failure.setVisible(false);
     VBox.setVgrow(views, Priority.ALWAYS);
-    page.getChildren().addAll(confirmationBar, new RateUndoBar(texts, viewModel), views);
+    page.getChildren().addAll(new RateUndoBar(texts, viewModel), views);
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
   }
 
   private void buildActions() {
-    RunConfirmations confirmations = new RunConfirmations(viewModel, texts, confirmationBar);
-    button(RunAction.PAUSE, viewModel::pause);
-    button(RunAction.RESUME, viewModel::resume);
-    button(RunAction.STEER, confirmations::steer);
-    button(RunAction.CANCEL, confirmations::cancel);
-    button(RunAction.RETRY, viewModel::retry);
-    button(RunAction.CONTINUE, confirmations::continueRun);
+    for (RunCommand command :
+        List.of(
+            RunCommand.PAUSE,
+            RunCommand.RESUME,
+            RunCommand.STEER,
+            RunCommand.CANCEL,
+            RunCommand.RETRY)) {
+      Button button =
+          Buttons.of(
+              texts.get("run.action." + command.name().toLowerCase(Locale.ROOT)),
+              () -> execute(command));
+      button.managedProperty().bind(button.visibleProperty());
+      buttons.put(command, button);
+    }
     more.setGraphic(new FontIcon(Material2MZ.MORE_HORIZ));
     more.setAccessibleText(texts.get("run.more"));
     more.setTooltip(new Tooltip(texts.get("run.more")));
     more.setId("run-more");
-    ContextMenu menu =
-        new ContextMenu(
-            item("runs.command.clone", viewModel::cloneWithEdits),
+    more.setOnAction(event -> new ContextMenu(moreItems()).show(more, Side.BOTTOM, 0, 4));
+    actions.addAll(buttons.values());
+    actions.add(more);
+    showActions();
+  }
+
+  private MenuItem[] moreItems() {
+    Stream<MenuItem> ofRun =
+        Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
+            .filter(command -> command.appliesTo(shown()))
+            .map(command -> item(command.key(), () -> execute(command)));
+    Stream<MenuItem> ofPage =
+        Stream.of(
             item("run.export.csv", files::saveMetrics),
             item("run.export.png", () -> files.saveCharts(charts)),
             item("run.reproduce", this::copyCommand));
-    more.setOnAction(event -> menu.show(more, Side.BOTTOM, 0, 4));
-    actions.addAll(buttons.values());
-    actions.add(more);
-    showActions(Set.of());
+    return Stream.concat(ofRun, ofPage).toArray(MenuItem[]::new);
   }
 
   private MenuItem item(String key, Runnable act) {
@@ -176,22 +193,17 @@ public final class RunPage implements SelectedRunsPage {
     return item;
   }
 
-  private void button(RunAction action, Runnable act) {
-    String key = "run.action." + action.name().toLowerCase(Locale.ROOT);
-    Button button = new Button(texts.get(key));
-    button.setMinWidth(Button.USE_PREF_SIZE);
-    button.setOnAction(event -> act.run());
-    button.disableProperty().bind(viewModel.requestPending());
-    buttons.put(action, button);
+  private void execute(RunCommand command) {
+    commands.execute(command, shown(), page.getScene().getWindow());
   }
 
-  private void showActions(Set<RunAction> allowed) {
-    buttons.forEach(
-        (action, button) -> {
-          button.setVisible(allowed.contains(action));
-          button.setManaged(allowed.contains(action));
-        });
-    more.setDisable(allowed.isEmpty());
+  private List<RunView> shown() {
+    return Stream.ofNullable(viewModel.run().get()).toList();
+  }
+
+  private void showActions() {
+    buttons.forEach((command, button) -> button.setVisible(command.appliesTo(shown())));
+    more.setDisable(shown().isEmpty());
   }
 
   private void bind() {
@@ -206,7 +218,7 @@ public final class RunPage implements SelectedRunsPage {
     views.show(before, now);
     networkOnly.setVisible(now != null && EstimateTexts.isForecast(now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
-    showActions(now == null ? Set.of() : AllowedRunActions.of(now.state()));
+    showActions();
     if (now == null) {
       chartSettings.zoom().set(null);
 
@@ -293,7 +305,7 @@ public final class RunPage implements SelectedRunsPage {
 
   @Override
   public PageName name() {
-    return PageName.RUNS;
+    return PageName.MODELS;
   }
 
   @Override

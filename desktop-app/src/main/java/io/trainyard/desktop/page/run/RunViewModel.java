@@ -180,25 +180,9 @@ public final class RunViewModel implements AutoCloseable {
     run.set(next);
   }
 
-  public void pause() {
-    request("run.action.pause", RunsClient::pause);
-  }
-
-  public void resume() {
-    request("run.action.resume", RunsClient::resume);
-  }
-
-  public void cancel() {
-    request("run.action.cancel", RunsClient::cancel);
-  }
-
-  public void steer(SteerRequest request) {
-    request("run.action.steer", (runs, id) -> runs.steer(id, request));
-  }
-
-  /** Creates a run with the same settings and opens it. */
-  public void retry() {
-    createRun("run.action.retry", RunsClient::retry);
+  void steer(SteerRequest request) {
+    send(
+        "run.action.steer", (runs, id) -> runs.steer(id, request), context.connection()::updateRun);
   }
 
   /** Sets the learning rate back. A run that has diverged goes on from its best network. */
@@ -213,38 +197,12 @@ public final class RunViewModel implements AutoCloseable {
     }
   }
 
-  /** Creates a run that continues this one and opens it. */
-  public void continueRun(ContinueRequest request) {
-    createRun("run.action.continue", (runs, id) -> runs.proceed(id, request));
-  }
-
-  /** Opens the New training page with the settings of this run. */
-  public void cloneWithEdits() {
-    RunView now = run.get();
-    if (now != null) {
-      context.navigation().cloneWithEdits(now);
-    }
-  }
-
-  private void request(String key, BiFunction<RunsClient, String, RunView> call) {
+  private void continueRun(ContinueRequest request) {
     send(
-        key,
-        call,
-        updated -> {
-          context.connection().updateRun(updated);
-          if (updated.runId().equals(runId)) {
-            showRun(updated);
-          }
-        });
-  }
-
-  private void createRun(String key, BiFunction<RunsClient, String, RunView> call) {
-    send(
-        key,
-        call,
+        "runs.command.continue",
+        (runs, id) -> runs.proceed(id, request),
         created -> {
           context.connection().updateRun(created);
-          context.succeeded(text(key), text("run.made", RunTexts.name(created)));
           context.navigation().openRun(created.runId());
         });
   }

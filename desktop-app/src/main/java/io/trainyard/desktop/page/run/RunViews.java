@@ -1,44 +1,35 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
-import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.change.ChangeBar;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.NewItemsCard;
-import io.trainyard.desktop.page.models.SaveModelMenu;
+import io.trainyard.desktop.page.models.ModelUseView;
 import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.result.ResultView;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.Scene;
-import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
-import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /**
  * The tabs of a run's page: its training and its log, and once it has succeeded, its result and its
  * model.
  */
 final class RunViews extends VBox implements AutoCloseable {
-  /** In a narrower window, the German tabs leave no room for the text of the last button. */
-  private static final double WIDTH_FOR_WORDS = 1120;
 
   private final CardTabs tabs = new CardTabs();
   private final StackPane views = new StackPane();
@@ -50,8 +41,8 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton resultTab;
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
-  private final SaveModelMenu saveModel;
-  private final HBox actions;
+  private final ModelUseView use;
+  private final ToggleButton useTab;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files) {
     Translations texts = context.texts();
@@ -64,6 +55,8 @@ final class RunViews extends VBox implements AutoCloseable {
     addTab = add("run-add", texts.get("change.newItems"), newItems);
     trainingTab = add("run-training", texts.get("run.view.training"), training);
     add("run-log", texts.get("run.view.log"), log);
+    use = new ModelUseView(context, files.saveDialog(), files::saveReport);
+    useTab = add("run-use", texts.get("run.view.use"), use);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
     tryTab.setOnAction(event -> openTry());
     // The fields appear only when the model has said what it takes.
@@ -75,18 +68,13 @@ final class RunViews extends VBox implements AutoCloseable {
                 openTry();
               }
             });
-    saveModel = new SaveModelMenu(context, files.saveDialog());
-    actions = actions(texts, files);
+
     tabs.getStyleClass().add("view-tabs");
     views.setMinSize(0, 0);
     views.setAlignment(Pos.TOP_LEFT);
     setVgrow(views, Priority.ALWAYS);
     getStyleClass().add("run-column");
-    getChildren()
-        .addAll(
-            LabelFactory.line(12, tabs, LabelFactory.spacer(), actions),
-            views,
-            new ChangeBar(changes, this, /* savesOnly= */ false));
+    getChildren().addAll(tabs, views, new ChangeBar(changes, this, /* savesOnly= */ false));
     takeNewItems();
     show(null, null);
   }
@@ -120,27 +108,8 @@ final class RunViews extends VBox implements AutoCloseable {
       addTab.setSelected(true);
       addTab.requestFocus();
     } else {
-      changes.context().navigation().open(PageName.DATASETS);
+      changes.context().navigation().open(PageName.DATA);
     }
-  }
-
-  private HBox actions(Translations texts, RunFiles files) {
-    Button report =
-        Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), files::saveReport);
-    report.setId("run-report");
-    report
-        .contentDisplayProperty()
-        .bind(
-            sceneProperty()
-                .flatMap(Scene::widthProperty)
-                .map(
-                    width ->
-                        width.doubleValue() < WIDTH_FOR_WORDS
-                            ? ContentDisplay.GRAPHIC_ONLY
-                            : ContentDisplay.LEFT)
-                .orElse(ContentDisplay.LEFT));
-    report.setTooltip(new Tooltip(texts.get("run.report.hint")));
-    return LabelFactory.line(8, saveModel, report);
   }
 
   @Override
@@ -161,16 +130,24 @@ final class RunViews extends VBox implements AutoCloseable {
     boolean done = now != null && now.result() != null;
     Optional<RunView> ended = Optional.ofNullable(now).filter(any -> done);
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
-    actions.setVisible(done);
+    boolean answers =
+        done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
+    CardTabs.offer(useTab, done);
     CardTabs.offer(resultTab, done);
-    CardTabs.offer(tryTab, done);
-    if (!done && (before == null || resultTab.isSelected() || tryTab.isSelected())) {
+    CardTabs.offer(tryTab, answers);
+    if (!done
+        && (before == null
+            || resultTab.isSelected()
+            || useTab.isSelected()
+            || (tryTab.isSelected() && !answers))) {
       trainingTab.setSelected(true);
+    }
+    if (now != null && answers) {
+      tryPane.show(List.of(now));
     }
     if (now != null && done && (before == null || before.result() == null)) {
       result.show(now);
-      tryPane.show(now);
-      saveModel.show(now);
+      use.show(now);
       // Otherwise the focus of the hidden view would move on to a button that starts a run.
       if (isFocusWithin()) {
         resultTab.requestFocus();

@@ -5,8 +5,8 @@ import io.trainyard.contract.run.RunView;
 import java.util.List;
 import java.util.Locale;
 
-/** The commands on selected runs in the table. */
-enum RunCommand {
+/** The commands on runs. */
+public enum RunCommand {
   OPEN,
   PAUSE,
   RESUME,
@@ -22,12 +22,12 @@ enum RunCommand {
   REMOVE;
 
   /** The resource bundle key of the menu text. */
-  String key() {
+  public String key() {
     return "runs.command." + name().toLowerCase(Locale.ROOT);
   }
 
   /** Whether the command applies to all these runs. Some commands need exactly one. */
-  boolean appliesTo(List<RunView> runs) {
+  public boolean appliesTo(List<RunView> runs) {
     return !runs.isEmpty()
         && (runs.size() == 1 || !needsOneRun())
         && runs.stream().allMatch(this::appliesTo);

@@ -19,13 +19,13 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Executes commands on runs. Confirms destructive ones and offers to undo archiving. */
-final class RunCommandExecutor {
+public final class RunCommandExecutor {
   private final PageContext context;
   private final Translations texts;
   private final RunDialogs dialogs;
   private final RunImportExport files;
 
-  RunCommandExecutor(PageContext context) {
+  public RunCommandExecutor(PageContext context) {
     this.context = context;
     this.texts = context.texts();
     this.dialogs = new RunDialogs(texts);
@@ -37,7 +37,7 @@ final class RunCommandExecutor {
     files.importRuns(over);
   }
 
-  void execute(RunCommand command, List<RunView> runs, @Nullable Window over) {
+  public void execute(RunCommand command, List<RunView> runs, @Nullable Window over) {
     if (runs.isEmpty()) {
       return;
     }
@@ -100,6 +100,10 @@ final class RunCommandExecutor {
             .onSuccess(
                 (List<RunView> answers) -> {
                   answers.forEach(context.connection()::updateRun);
+                  if (answers.size() == 1
+                      && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
+                    context.navigation().openRun(answers.get(0).runId());
+                  }
                   then.run();
                 })
             .onFailure(failure -> failed(command, runs.get(done.get()), failure)));

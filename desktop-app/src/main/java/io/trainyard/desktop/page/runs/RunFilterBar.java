@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
@@ -85,15 +84,8 @@ final class RunFilterBar {
     updateLabels();
   }
 
-  Node node() {
+  FlowPane node() {
     return node;
-  }
-
-  /** The width with which the bar does not wrap. */
-  double width() {
-    return node.getChildren().stream()
-        .mapToDouble(chip -> chip.prefWidth(-1) + node.getHgap())
-        .sum();
   }
 
   RunFilter filter() {

@@ -29,7 +29,7 @@ final class RunImportExport {
     String title = texts.get(RunCommand.EXPORT.key());
     FileChooser chooser = chooser(title);
     chooser.setInitialFileName("trainyard-export.zip");
-    File file = chooser.showSaveDialog(over);
+    File file = FileChoosers.save(chooser, over);
     if (file == null) {
       return;
     }
@@ -54,7 +54,7 @@ final class RunImportExport {
 
   void importRuns(@Nullable Window over) {
     String title = texts.get("runs.import");
-    File file = chooser(title).showOpenDialog(over);
+    File file = FileChoosers.open(chooser(title), over);
     if (file == null) {
       return;
     }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -10,10 +11,13 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ChangeListener;
@@ -24,25 +28,31 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Pane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Lists all runs in a table with filters, groups, commands and charts. */
+/**
+ * The page Models: all runs and their models in a table, with commands. A long list gets filters,
+ * groups and charts.
+ */
 public final class RunsPage extends TitledPage {
   /** The name of {@link SavedView} in desktop.json. */
   public static final String VIEW = "runs.view";
 
+  private static final Logger LOG = LoggerFactory.getLogger(RunsPage.class);
   private static final int MAX_COMPARED = 10;
 
+  private static final int LONG_LIST = 12;
   private static final double WIDE = 900;
-  private static final String BAR = "runs-bar";
 
   private final PageContext context;
   private final Translations texts;
@@ -61,7 +71,9 @@ public final class RunsPage extends TitledPage {
   private final DisabledReason compare;
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
-  private final HBox buttons = new HBox(8);
+  private final ToggleButton tools = new ToggleButton();
+  private final List<Node> starts;
+  private final Map<String, List<String>> labels = new HashMap<>();
   private final TableWithCharts content;
   private final VBox node = new VBox();
   private final ChangeListener<ClusterSnapshot> clusterListener = (o, before, now) -> show(now);
@@ -84,7 +96,7 @@ public final class RunsPage extends TitledPage {
    * @param metrics loads a selection of the metrics of a run; called by background threads
    */
   public RunsPage(PageContext context, Function<String, MetricHistory> metrics) {
-    super(PageName.RUNS, context.texts());
+    super(PageName.MODELS, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.rows = new RunRows(() -> context.connection().snapshot().get().datasets());
@@ -92,9 +104,9 @@ public final class RunsPage extends TitledPage {
     RunCurves curves = new RunCurves(metrics, context.tasks(), context.clock());
     this.table =
         new RunsTable(
-            texts.get("runs.title"),
+            texts.get("models.title"),
             rows,
-            new RunsTableColumns(context, rows, curves, charted).all());
+            new RunsTableColumns(context, rows, curves, charted).all(labels));
     this.tablePreferences = new RunsTablePreferences(context.preferences(), table);
     RunSettings settings =
         new RunSettings(texts, () -> context.connection().snapshot().get().datasets());
@@ -118,6 +130,13 @@ public final class RunsPage extends TitledPage {
             Buttons.of(Material2OutlinedMZ.SHOW_CHART, texts.get("runs.compare"), this::compare));
     this.uncheckButton =
         Buttons.icon(Material2AL.CLOSE, texts.get("runs.unchoose"), () -> rows.checkAll(false));
+    this.starts =
+        List.of(
+            Buttons.of(
+                Material2OutlinedMZ.TUNE,
+                texts.get("search.new"),
+                () -> context.navigation().open(PageName.SEARCH)),
+            Buttons.newTraining(context));
     build();
     bind();
     filters.show(tablePreferences.restore());
@@ -125,6 +144,7 @@ public final class RunsPage extends TitledPage {
         context.preferences().view(VIEW, SavedView.class, new SavedView("search", false));
     grouping.choose(saved.groupedBy());
     content.show(saved.charts());
+    tools.setSelected(saved.charts() || !filters.filter().equals(RunFilter.ALL));
   }
 
   private void build() {
@@ -134,16 +154,22 @@ public final class RunsPage extends TitledPage {
     columns.getItems().setAll(table.columnItems(this::savePreferences));
     List.of(actions, columns).forEach(button -> button.setMinWidth(MenuButton.USE_PREF_SIZE));
     uncheckButton.managedProperty().bind(uncheckButton.visibleProperty());
-    buttons.getChildren().addAll(grouping.node(), actions, compare, content.button(), columns);
-    buttons.getStyleClass().add(BAR);
-    HBox.setHgrow(filters.node(), Priority.ALWAYS);
+    tools.setText(texts.get("runs.tools"));
+    tools.setId("runs-tools");
+    tools.getStyleClass().add("choice");
+    FlowPane toolBar = filters.node();
+    toolBar.getChildren().addAll(grouping.node(), content.button(), columns);
+    toolBar.visibleProperty().bind(tools.selectedProperty());
+    toolBar.managedProperty().bind(tools.selectedProperty());
+    VBox bars =
+        new VBox(8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), tools), toolBar);
+    bars.getStyleClass().add("runs-bar");
     VBox.setVgrow(content.node(), Priority.ALWAYS);
     node.getStyleClass().add("page");
     node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/runs/runs.css"));
-    node.getChildren().addAll(new VBox(), content.node());
-    arrange();
+    node.getChildren().addAll(bars, content.node());
   }
 
   private List<MenuItem> rowItems(RunRow row) {
@@ -171,7 +197,8 @@ public final class RunsPage extends TitledPage {
           savePreferences();
           content.update();
         });
-    node.widthProperty().addListener((o, before, now) -> arrange());
+    node.widthProperty()
+        .addListener((o, before, now) -> content.arrange(now.doubleValue() >= WIDE));
     selectionChanged();
   }
 
@@ -236,14 +263,12 @@ public final class RunsPage extends TitledPage {
     rows.filter(filter);
     rowsChanged();
     savePreferences();
-    arrange();
   }
 
   private void group(RunGrouping next) {
     rows.group(next);
     rowsChanged();
     saveView();
-    arrange();
   }
 
   private void rowsChanged() {
@@ -260,23 +285,6 @@ public final class RunsPage extends TitledPage {
     return runs == 0 ? "" : texts.formats().integer(runs);
   }
 
-  /**
-   * The buttons are below the filters unless both fit into one line. In a narrow page, the charts
-   * are below the table.
-   */
-  private void arrange() {
-    double needed = filters.width() + buttons.prefWidth(-1) + node.getPadding().getLeft() * 2 + 8;
-    boolean oneLine = node.getWidth() >= Math.max(WIDE, needed);
-    Node first = node.getChildren().get(0);
-    if (first instanceof HBox != oneLine || !first.getStyleClass().contains(BAR)) {
-      Pane bar =
-          oneLine ? new HBox(8, filters.node(), buttons) : new VBox(8, filters.node(), buttons);
-      bar.getStyleClass().add(BAR);
-      node.getChildren().set(0, bar);
-    }
-    content.arrange(node.getWidth() >= WIDE);
-  }
-
   private void saveView() {
     context
         .preferences()
@@ -285,13 +293,7 @@ public final class RunsPage extends TitledPage {
 
   private Node noRunsPanel() {
     return new EmptyStatePanel(
-        Material2MZ.NOTES,
-        texts.get("runs.none"),
-        texts.get("runs.noneHint"),
-        Buttons.of(
-            Material2AL.ADD,
-            texts.get("training.title"),
-            () -> context.navigation().open(PageName.TRAINING)));
+        Material2MZ.NOTES, texts.get("runs.none"), texts.get("runs.noneHint"));
   }
 
   private Node noMatchPanel() {
@@ -307,8 +309,30 @@ public final class RunsPage extends TitledPage {
   }
 
   private void show(ClusterSnapshot snapshot) {
+    boolean wasShort = rows.runs().size() <= LONG_LIST;
     rows.show(snapshot.runs(), snapshot.searches());
+    tools.setSelected(tools.isSelected() || (wasShort && rows.runs().size() > LONG_LIST));
     rowsChanged();
+  }
+
+  private void loadLabels() {
+    context.start(
+        BackgroundTask.unlisted(
+                VIEW, progress -> context.connection().client().models().list().models())
+            .onSuccess(
+                (List<ModelView> models) -> {
+                  labels.clear();
+                  models.forEach(model -> labels.put(model.runId(), model.labels()));
+                  table.node().refresh();
+                })
+            .onFailure(
+                failure ->
+                    LOG.atDebug().setCause(failure).log("The labels of the models are not shown")));
+  }
+
+  @Override
+  public List<Node> actions() {
+    return starts;
   }
 
   @Override
@@ -335,6 +359,7 @@ public final class RunsPage extends TitledPage {
     context.connection().snapshot().addListener(clusterListener);
     show(context.connection().snapshot().get());
     content.setActive(true);
+    loadLabels();
   }
 
   @Override

@@ -14,6 +14,7 @@ import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.input.MouseButton;
 
 /** The table of runs and groups: its columns, its order and its rows. */
 final class RunsTable {
@@ -71,7 +72,7 @@ final class RunsTable {
   /**
    * Makes the rows react to the mouse.
    *
-   * @param open called with a row that was clicked twice
+   * @param open called with a row that was clicked without a key
    * @param menu creates the context menu of a row
    */
   void enableRows(Consumer<RunRow> open, Function<RunRow, List<MenuItem>> menu) {
@@ -83,7 +84,10 @@ final class RunsTable {
     TableRow<RunRow> row = new TableRow<>();
     row.setOnMouseClicked(
         event -> {
-          if (event.getClickCount() == 2 && !row.isEmpty()) {
+          if (event.getButton() == MouseButton.PRIMARY
+              && !event.isShortcutDown()
+              && !event.isShiftDown()
+              && !row.isEmpty()) {
             open.accept(row.getItem());
           }
         });

@@ -15,6 +15,7 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
@@ -32,7 +33,7 @@ final class RunsTableColumns {
   static final String CURVES = "curves";
 
   static final String NAME = "run";
-  static final double NAME_WIDTH = 160;
+  static final double NAME_WIDTH = 220;
 
   /** Enough for each state in each language. */
   private static final double STATE_WIDTH = 126;
@@ -61,8 +62,8 @@ final class RunsTableColumns {
     this.charted = charted;
   }
 
-  /** All columns, including those hidden by default. */
-  List<TableColumn<RunRow, ?>> all() {
+  /** All columns, including those hidden by default. The map has the labels of the runs' models. */
+  List<TableColumn<RunRow, ?>> all(Map<String, List<String>> labels) {
     List<TableColumn<RunRow, ?>> columns = new ArrayList<>();
     columns.add(check());
     columns.add(hidden(curveToggle()));
@@ -71,8 +72,14 @@ final class RunsTableColumns {
     columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
-    columns.add(common("model", 136, new RunTexts(texts)::model, ""));
+    columns.add(common("model", 160, new RunTexts(texts)::model, ""));
     columns.add(common("dataset", 124, this::dataset, ""));
+    columns.add(
+        common(
+            "labels",
+            100,
+            run -> String.join(", ", labels.getOrDefault(run.runId(), List.of())),
+            ""));
     columns.add(hidden(testLoss()));
     columns.add(
         number(

@@ -6,8 +6,9 @@ import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 
-/** Opens what a table row shows with a double click or Enter. */
+/** Opens what a table row shows with a click or Enter. */
 final class RowOpening {
   private RowOpening() {}
 
@@ -17,7 +18,7 @@ final class RowOpening {
           TableRow<Row<T>> row = new TableRow<>();
           row.setOnMouseClicked(
               event -> {
-                if (event.getClickCount() == 2 && !row.isEmpty()) {
+                if (event.getButton() == MouseButton.PRIMARY && !row.isEmpty()) {
                   open.accept(row.getItem().get());
                 }
               });

@@ -10,8 +10,6 @@ import java.util.function.Supplier;
 
 /** The search calls of the cluster. They block: use them in background tasks only. */
 interface SearchApi {
-  /** All searches, newest first, without their trials. */
-  List<SearchView> list();
 
   /** A search with its trials. */
   SearchView find(String searchId);
@@ -35,10 +33,6 @@ interface SearchApi {
   /** Calls the connected cluster. */
   static SearchApi of(Supplier<TrainyardClient> client) {
     return new SearchApi() {
-      @Override
-      public List<SearchView> list() {
-        return client.get().searches().list().searches();
-      }
 
       @Override
       public SearchView find(String searchId) {

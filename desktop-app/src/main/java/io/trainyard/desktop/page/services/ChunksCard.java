@@ -28,7 +28,7 @@ final class ChunksCard {
         new TitledCard(texts.get("services.chunks.title"), copies.node()).withAction(dataset);
     card.setMinHeight(TitledCard.USE_PREF_SIZE);
     card.managedProperty().bind(card.visibleProperty());
-    dataset.setAccessibleText(texts.get("overview.column.dataset"));
+    dataset.setAccessibleText(texts.get("home.column.dataset"));
     dataset.valueProperty().addListener((o, before, now) -> load(now));
   }
 

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -57,7 +57,7 @@ public final class ServicesPage extends TitledPage {
   private final TitledCard faultsCard;
   private final KafkaTopicsCard kafka;
   private final ChunksCard chunks;
-  private final HBox below;
+  private final ToggleButton details = new ToggleButton();
   private final ScrollPane node;
   private final LocalClusterButtons buttons;
   private final ToggleButton logs = new ToggleButton();
@@ -95,13 +95,12 @@ public final class ServicesPage extends TitledPage {
     faultsCard = new TitledCard(texts.get("services.meaning"), faults);
     kafka = new KafkaTopicsCard(texts);
     chunks = new ChunksCard(context);
-    HBox.setHgrow(faultsCard, Priority.ALWAYS);
-    HBox.setHgrow(kafka.node(), Priority.ALWAYS);
-    faultsCard.setPrefWidth(420);
-    kafka.node().setPrefWidth(520);
-    below = new HBox(16);
-    below.setMinHeight(HBox.USE_PREF_SIZE);
-    VBox.setVgrow(below, Priority.ALWAYS);
+    details.setText(texts.get("services.details"));
+    details.setId("service-details");
+    details.getStyleClass().add("choice");
+    details.setOnAction(event -> refresh());
+    Stream.of(faultsCard, kafka.node())
+        .forEach(card -> card.setMinHeight(TitledCard.USE_PREF_SIZE));
     VBox page = new VBox(body);
     page.getStyleClass().add("page");
     VBox.setVgrow(body, Priority.ALWAYS);
@@ -162,10 +161,10 @@ public final class ServicesPage extends TitledPage {
     diagramCard.note().setText(note(snapshot.cluster()));
     boolean embedded = isEmbedded();
     diagramCard.setTitle(texts.get(embedded ? "services.embedded" : "services.picture"));
-    arrange(below, embedded ? List.of(faultsCard) : List.of(faultsCard, kafka.node()));
-    List<Node> cards = new ArrayList<>(List.of(diagramCard, below));
+    List<Node> cards = new ArrayList<>(List.of(diagramCard, faultsCard));
     if (!embedded) {
-      cards.add(chunks.node());
+      cards.addAll(
+          details.isSelected() ? List.of(details, kafka.node(), chunks.node()) : List.of(details));
     }
     if (isLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
       cards.add(mode.node(embedded));
@@ -199,19 +198,10 @@ public final class ServicesPage extends TitledPage {
       boolean stopping = now != null && !now.phase().isAlive();
       return stopping ? "" : texts.get("shell.connecting");
     }
-    if (isEmbedded()) {
-      return now == null || !isLocalCluster() || now.totalMemory() == 0
-          ? view.version()
-          : texts.get(
-              "services.embeddedFacts", view.version(), texts.formats().bytes(now.totalMemory()));
-    }
     return now == null || !isLocalCluster() || now.totalMemory() == 0
-        ? texts.get("services.facts", view.version(), view.health().copies())
+        ? view.version()
         : texts.get(
-            "services.boxFacts",
-            view.version(),
-            view.health().copies(),
-            texts.formats().bytes(now.totalMemory()));
+            "services.embeddedFacts", view.version(), texts.formats().bytes(now.totalMemory()));
   }
 
   private boolean isLocalCluster() {
@@ -233,7 +223,7 @@ public final class ServicesPage extends TitledPage {
       String key = view == null ? "services.starting" : allWell ? well : "services.changing";
       notes.add(LabelFactory.wrapped(texts.get(key), "muted"));
     }
-    if (view != null && !isEmbedded()) {
+    if (view != null && !isEmbedded() && details.isSelected()) {
       boolean one = view.health().copies() < 2;
       notes.add(
           LabelFactory.wrapped(
@@ -252,7 +242,9 @@ public final class ServicesPage extends TitledPage {
     FeedStatus feed = context.live().status().get();
     String master = isEmbedded() ? "services.fromEmbedded" : "services.fromMaster";
     String key = feed.source() == FeedStatus.Source.KAFKA ? "services.fromKafka" : master;
-    return feed.delayMillis() < 0 ? Optional.empty() : Optional.of(texts.get(key));
+    return feed.delayMillis() < 0
+        ? Optional.empty()
+        : Optional.of(texts.get(key) + " " + texts.get("services.delay", feed.delayMillis()));
   }
 
   private void poll() {

@@ -220,24 +220,7 @@ record ServicesViewModel(
         .filter(service -> service.name().equals(worker.workerId()))
         .filter(service -> !service.isUp() && service.state() != State.SILENT)
         .findFirst()
-        .map(service -> localService(service, Optional.empty()))
-        .map(process -> lostOr(worker, process));
-  }
-
-  /** Every page calls a worker lost until the master hears from it, whatever its process does. */
-  private ServiceSummary lostOr(WorkerView worker, ServiceSummary process) {
-    WorkerActivity activity = WorkerActivity.of(worker, snapshot);
-    if (activity.state() != WorkerActivity.State.LOST) {
-      return process;
-    }
-    List<String> facts = new ArrayList<>(process.facts());
-    facts.add(0, texts.get("services.process", process.word()));
-    return new ServiceSummary(
-        process.name(),
-        process.address(),
-        StatusTone.of(activity.state()),
-        texts.get(activity.key()),
-        facts);
+        .map(service -> localService(service, Optional.empty()));
   }
 
   private ServiceSummary worker(WorkerView worker) {
@@ -258,9 +241,7 @@ record ServicesViewModel(
         activity
             .run()
             .orElseGet(() -> texts.get("services.slots", worker.freeSlots(), worker.slots())));
-    activity
-        .speed()
-        .ifPresent(items -> facts.add(texts.get("overview.perSecond", Math.round(items))));
+    activity.speed().ifPresent(items -> facts.add(texts.get("home.perSecond", Math.round(items))));
     memory(worker.workerId()).ifPresent(bytes -> facts.add(texts.formats().bytes(bytes)));
     threads(worker).ifPresent(facts::add);
     facts.addAll(computer(worker));
@@ -315,7 +296,6 @@ record ServicesViewModel(
     Instant seen = worker.lastSeen();
     return seen == null
         ? ""
-        : texts.get(
-            "overview.silent", texts.formats().duration(Duration.between(seen, snapshot.at())));
+        : texts.get("home.silent", texts.formats().duration(Duration.between(seen, snapshot.at())));
   }
 }

@@ -14,7 +14,6 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -24,8 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Button;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,15 +44,9 @@ class DatasetChangesTest {
     own.close();
   }
 
-  private Review mistake(int index) {
-    return Review.of(
-        own.changes,
-        new AssessedItem(
-            new AssessedItem.Place("training", index, null), "a", "b", 0.9, List.of()));
-  }
-
-  private static KeyEvent key(KeyCode code) {
-    return new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false);
+  private Reviews mistake(int index) {
+    return new Reviews(
+        own.changes, List.of(new Review(own.changes, Subject.at("training", index), "a", "b")));
   }
 
   private static Problem conflict(String... items) {
@@ -63,15 +54,15 @@ class DatasetChangesTest {
   }
 
   @Test
-  void oneKeyCorrectsConfirmsOrLeavesOutAndUndoTakesItBack() throws Exception {
+  void theBarCountsTheChangesAndUndoTakesOneBack() throws Exception {
     own.act(
         () -> {
-          mistake(0).pressed(key(KeyCode.ENTER));
-          mistake(1).pressed(key(KeyCode.NUMPAD2));
-          mistake(2).pressed(key(KeyCode.K));
-          mistake(3).pressed(key(KeyCode.DIGIT1));
-          mistake(4).pressed(key(KeyCode.DIGIT7));
-          mistake(5).pressed(key(KeyCode.DELETE));
+          mistake(0).accept();
+          mistake(1).relabel("a", "b");
+          mistake(2).keep();
+          mistake(3).relabel("a", "a");
+
+          mistake(5).leaveOut();
         });
     assertThat(own.texts())
         .contains("Not saved yet: 2 labels corrected · 2 confirmed · 1 left out");
@@ -83,7 +74,7 @@ class DatasetChangesTest {
 
   @Test
   void changesSurviveClosingTheWindow() throws Exception {
-    own.act(() -> mistake(0).give("c"));
+    own.act(() -> mistake(0).relabel("a", "c"));
     own.changes.context().preferences().close();
 
     try (ChangedDataset again = new ChangedDataset(folder, SampleOptions.photos())) {
@@ -97,7 +88,7 @@ class DatasetChangesTest {
     own.master.on("/api/v1/runs/a/clone", SampleRuns.run("b", RunState.QUEUED));
     RunView first = SampleRuns.run("a", RunState.SUCCEEDED, run -> run.put("name", "own-model-1"));
     own.act(() -> ((FakeConnection) own.changes.context().connection()).setRuns(first));
-    own.act(() -> mistake(7).give("b"));
+    own.act(() -> mistake(7).relabel("a", "b"));
 
     String sent = own.save("#train-again", new VersionAnswer(own.addVersion(), List.of()));
 
@@ -109,7 +100,7 @@ class DatasetChangesTest {
 
   @Test
   void aConflictKeepsTheChangesAndOffersAWayOn() throws Exception {
-    own.act(() -> List.of(7, 8).forEach(index -> mistake(index).give("b")));
+    own.act(() -> List.of(7, 8).forEach(index -> mistake(index).relabel("a", "b")));
     own.addVersion();
 
     own.save("#save-version", conflict());
@@ -130,7 +121,7 @@ class DatasetChangesTest {
 
   @Test
   void changesStayInViewWhenSomeoneElseSavesAVersion() throws Exception {
-    own.act(() -> mistake(7).give("b"));
+    own.act(() -> mistake(7).relabel("a", "b"));
     own.addVersion();
     own.act(() -> own.changes.load(() -> {}));
 
@@ -153,7 +144,7 @@ class DatasetChangesTest {
 
   @Test
   void aRefusalKeepsTheChanges() throws Exception {
-    own.act(() -> mistake(7).give("b"));
+    own.act(() -> mistake(7).relabel("a", "b"));
 
     own.save(
         "#train-again",
@@ -172,7 +163,7 @@ class DatasetChangesTest {
         () -> {
           own.page
               .getChildren()
-              .addAll(new VersionsCard(own.changes, () -> {}), new NewItemsCard(own.changes));
+              .addAll(new VersionsCard(own.changes), new NewItemsCard(own.changes));
           own.changes.open("id", Optional.of("b"));
         });
   }
@@ -201,7 +192,7 @@ class DatasetChangesTest {
   void aSplitByTimeTakesCorrectionsAndSaysWhyItTakesNoItems() throws Exception {
     masterAllows(AllowedChanges.withoutAdditions(CodedReason.of(ReasonCode.ADD_TO_SPLIT_BY_TIME)));
 
-    own.act(() -> mistake(0).pressed(key(KeyCode.ENTER)));
+    own.act(() -> mistake(0).accept());
 
     assertThat(own.changes.takesItems()).isFalse();
     assertThat(own.texts())
@@ -213,10 +204,10 @@ class DatasetChangesTest {
 
   @Test
   void changesThatCannotBeSavedAreNotOfferedAndEarlierOnesCanBeDiscarded() throws Exception {
-    own.act(() -> mistake(0).give("b"));
+    own.act(() -> mistake(0).relabel("a", "b"));
     masterAllows(AllowedChanges.none(CodedReason.of(ReasonCode.CHANGE_ROUNDED_NUMBERS)));
 
-    own.act(() -> mistake(1).pressed(key(KeyCode.DELETE)));
+    own.act(() -> mistake(1).leaveOut());
 
     assertThat(own.texts())
         .contains("Not saved yet: 1 label corrected")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.VersionRequest;
-import io.trainyard.contract.score.AssessedItem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ class DraftTest {
   private static final Path TABLE = Path.of("new.csv").toAbsolutePath();
 
   private static Subject stored(int index) {
-    return Subject.at(new AssessedItem.Place("training", index, null));
+    return Subject.at("training", index);
   }
 
   @Test

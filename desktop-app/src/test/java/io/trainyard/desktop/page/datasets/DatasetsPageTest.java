@@ -99,7 +99,7 @@ class DatasetsPageTest {
             });
 
     assertThat(shown.get(0))
-        .contains("Your model: titanic-model-1", "is tested on", "downloaded once (88")
+        .contains("Your model: titanic-mlp-1", "is tested on", "downloaded once (88")
         .doesNotContain("dinov2", "MLP", "encoder", "fold");
     assertThat(shown.get(1)).contains("encoder dinov2-small");
   }
@@ -112,13 +112,13 @@ class DatasetsPageTest {
   }
 
   @Test
-  void theModelKeepsTheNameThatWasShownIfTheDatasetGetsAnother() throws Exception {
+  void theMasterNamesTheModelAsItDoesForTheCommandLine() throws Exception {
     api.takenName = "titanic";
     master.on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
 
     inPage(Language.ENGLISH, () -> fire("#train"));
 
-    assertThat(master.body("/send_task/")).contains("\"titanic-2\"", "\"titanic-model-1\"");
+    assertThat(master.body("/send_task/")).isEqualTo("{\"dataset\":\"titanic-2\"}");
   }
 
   private void recommend(EncoderView.State weights) {

@@ -40,13 +40,6 @@ class TrainingPlanTest {
         .contains("only 32 × 24 pixels");
   }
 
-  @Test
-  void numbersTheModelsOfADataset() {
-    assertThat(TrainingPlan.name("trash", List.of("trash-mlp-1"))).isEqualTo("trash-model-1");
-    assertThat(TrainingPlan.name("trash", List.of("trash-model-1", "trash-model-2")))
-        .isEqualTo("trash-model-3");
-  }
-
   private static String plan(int folds, boolean learnAll, CodedReason... reasons)
       throws IOException {
     ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.UPLOAD_STAGE).orElseThrow());

@@ -23,9 +23,7 @@ class ClassifiedPicturesViewModelTest {
   private final ClassifiedPicturesViewModel pictures =
       new ClassifiedPicturesViewModel(api, tasks.tasks(), new Translations(Language.ENGLISH));
   private final ModelRow model =
-      ModelRow.of(
-              List.of(FakeModelApi.model("pets", ModelType.CNN, 0.9)), List.of(), DatasetNames.NONE)
-          .get(0);
+      ModelRow.finished(FakeModelApi.model("pets", ModelType.CNN, 0.9), DatasetNames.NONE);
 
   private void create(String... names) throws IOException {
     for (String name : names) {

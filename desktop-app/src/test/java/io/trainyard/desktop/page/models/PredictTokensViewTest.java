@@ -87,7 +87,7 @@ class PredictTokensViewTest {
 
   @Test
   void showsTheSecretOfANewTokenUntilItIsRevoked() throws Exception {
-    assertThat(after(() -> {})).contains("No predict tokens yet.");
+    assertThat(after(() -> {})).contains("No tokens yet.");
     after(() -> ((ComboBox<?>) view.lookup("#token-scope")).getSelectionModel().select(1));
 
     assertThat(after(() -> create(" shop ")))
@@ -105,7 +105,7 @@ class PredictTokensViewTest {
     assertThat(after(this::revoke)).contains("shop", "secret-of-shop");
     agrees = true;
     assertThat(after(this::revoke))
-        .contains("No predict tokens yet.")
+        .contains("No tokens yet.")
         .noneMatch(text -> text.contains("secret-of-shop"));
   }
 

@@ -86,9 +86,7 @@ class PredictionCardTest {
   @Test
   void theAnswerIsTheGivenTagsAndNotTheLikeliest() throws Exception {
     ModelRow row =
-        ModelRow.of(
-                List.of(FakeModelApi.model("a", ModelType.MLP, 0.97)), List.of(), DatasetNames.NONE)
-            .get(0);
+        ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97), DatasetNames.NONE);
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     onWindow(
         () -> {
@@ -124,18 +122,14 @@ class PredictionCardTest {
 
   private PredictionCard card(String run) {
     ModelRow row =
-        ModelRow.of(
-                List.of(FakeModelApi.model(run, ModelType.MLP, 0.97)), List.of(), DatasetNames.NONE)
-            .get(0);
+        ModelRow.finished(FakeModelApi.model(run, ModelType.MLP, 0.97), DatasetNames.NONE);
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     return new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
   }
 
   private PredictionCard loadedCard() {
     ModelRow row =
-        ModelRow.of(
-                List.of(FakeModelApi.model("a", ModelType.MLP, 0.97)), List.of(), DatasetNames.NONE)
-            .get(0);
+        ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97), DatasetNames.NONE);
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     PredictionCard card =
         new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
@@ -182,9 +176,7 @@ class PredictionCardTest {
         new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
-            ModelRow.of(
-                    List.of(FakeModelApi.pretrained("a", 0.9, 0.9)), List.of(), DatasetNames.NONE)
-                .get(0),
+            ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9), DatasetNames.NONE),
             api,
             held.tasks());
     prediction.loadDetails(() -> {});

@@ -66,4 +66,10 @@ class SaveModelMenuTest {
           });
     }
   }
+
+  @Test
+  void createsSafeFileNames() {
+    assertThat(ModelFormat.DL4J.fileName("../a b/ü")).isEqualTo("a-b-ü.zip");
+    assertThat(ModelFormat.ONNX.fileName("?")).isEqualTo("model-onnx.zip");
+  }
 }

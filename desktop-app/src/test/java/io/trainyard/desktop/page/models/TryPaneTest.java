@@ -155,7 +155,7 @@ class TryPaneTest {
     api.details.put("next", photos());
     WindowThread.get(
         () -> {
-          pane.show(FakeModelApi.learning("next", ModelType.CNN, 1, 10L));
+          pane.show(List.of(FakeModelApi.learning("next", ModelType.CNN, 1, 10L)));
           return pane;
         });
 
@@ -296,7 +296,7 @@ class TryPaneTest {
                 window.context(language, new FakeConnection(master.client()), folder)),
             api);
     StyleSheets.apply(new Scene(new StackPane(pane), 760, 340), Theme.LIGHT);
-    pane.show(FakeModelApi.learning("run", ModelType.MLP, 1, 10L));
+    pane.show(List.of(FakeModelApi.learning("run", ModelType.MLP, 1, 10L)));
     return pane;
   }
 

@@ -32,7 +32,7 @@ class PhotoResultTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void opensWithPhotosOfEachClassAndTheWorstMistakes(Language language) throws Exception {
+  void opensWithPhotosOfEachClass(Language language) throws Exception {
     WindowThread.start();
     AssessedItem.Place place =
         new AssessedItem.Place("test", 3, ItemSample.picture("glass", SamplePhotos.png(1)));
@@ -66,8 +66,7 @@ class PhotoResultTest {
             window.tasks().doAll();
             view.applyCss();
             view.layout();
-            assertThat(view.lookupAll(".image-view")).hasSize(22);
-            assertThat(view.lookupAll(".assessed-picture")).hasSize(2);
+            assertThat(view.lookupAll(".image-view")).hasSize(20);
             return view;
           });
     }

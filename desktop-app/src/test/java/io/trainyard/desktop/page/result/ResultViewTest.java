@@ -48,6 +48,8 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -146,17 +148,19 @@ class ResultViewTest {
   }
 
   @Test
-  void showsMistakesWithTheirCellsAndLoadsMore() throws Exception {
+  void theMistakesAndACellOfTheMatrixAskForTheirItems() throws Exception {
+    String items = "/api/v1/datasets/d/items";
+    master.on(items, Golden.answer(Route.DATASET_ITEMS).orElseThrow());
     show(Language.ENGLISH, assessment(GOOD), findings());
 
     press("Show the mistakes");
-    assertThat(texts()).contains("line 17", "no · 97\u00a0%", "age", "22", "Braund");
-    assertThat(texts()).anyMatch(text -> text.startsWith("1 of 14 mistakes"));
-    press("Show more");
+    assertThat(texts()).contains("Wrong answers", "1 item");
+    assertThat(master.query(items)).contains("model=a", "only=MISTAKES");
+    press("Confusion");
+    KeyEvent key = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.UP, false, false, false, false);
+    act(() -> view.lookup(".confusion").fireEvent(key));
 
-    assertThat(master.query(MODEL + "/assessment")).contains("offset=1");
-    assertThat(texts()).filteredOn("line 17"::equals).hasSize(2);
-    assertThat(texts()).doesNotContain("Show more");
+    assertThat(master.query(items)).contains("label=no", "answer=no");
   }
 
   @Test
@@ -237,7 +241,7 @@ class ResultViewTest {
   void noGermanTextIsCutOffInTheSmallestWindow() throws Exception {
     show(Language.GERMAN, assessment(GOOD), findings());
 
-    for (String tab : List.of("Klassen", "Größte Fehler", "Wichtige Spalten", "Schwelle")) {
+    for (String tab : List.of("Klassen", "Fehler", "Wichtige Spalten", "Schwelle")) {
       press(tab);
       assertThat(WindowThread.get(() -> CutOffTexts.in(view))).as(tab).isEmpty();
     }
@@ -252,11 +256,9 @@ class ResultViewTest {
   }
 
   private static Assessment assessment(Estimate estimate) {
-    ItemSample row =
-        new ItemSample(
-            "yes", null, List.of(), null, null, 17L, Map.of("age", "22", "name", "Braund"));
+    
     AssessedItem mistake =
-        new AssessedItem(new AssessedItem.Place("test", 3, row), "yes", "no", 0.97, List.of());
+        new AssessedItem(new AssessedItem.Place("test", 3, null), "yes", "no", 0.97, List.of());
     return new Assessment(
         estimate,
         List.of(),
@@ -304,7 +306,10 @@ class ResultViewTest {
         "a",
         RunState.SUCCEEDED,
         run ->
-            run.withObject("/result").putPOJO("estimate", estimate).putPOJO("findings", findings));
+            run.put("datasetId", "d")
+                .withObject("/result")
+                .putPOJO("estimate", estimate)
+                .putPOJO("findings", findings));
   }
 
   private void show(Language language, Assessment assessment, Finding... findings)

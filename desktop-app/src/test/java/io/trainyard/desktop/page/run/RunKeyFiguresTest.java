@@ -10,7 +10,6 @@ import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.page.SampleRuns;
-import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -31,9 +30,14 @@ class RunKeyFiguresTest {
     telemetry.metrics(half);
 
     RunKeyFigures figures = figures(RunState.RUNNING);
+    RunProgress progress =
+        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 3, 6, 1_290, 2_580, null, null);
+    RunView reported =
+        SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
 
-    assertThat(figures.progress()).isEqualTo(0.5);
     assertThat(value(figures, "Epoch")).isEqualTo("3 of 6");
+    figures = new RunKeyFigures(translations, reported, telemetry, Instant.EPOCH, List.of());
+    assertThat(figures.all().get(0).caption()).startsWith("50 %");
     // 1,290 iterations of 70 ms, whatever the speed of the last one
     assertThat(value(figures, "Remaining")).isEqualTo("1 m 30 s");
   }
@@ -86,7 +90,6 @@ class RunKeyFiguresTest {
     assertThat(value(figures, "Duration")).isEqualTo("3 m 10 s");
     assertThat(value(figures, "Items/s")).isEqualTo("2,391");
     assertThat(figures.all()).anyMatch(f -> f.caption().equals("1 worker lost"));
-    assertThat(figures.progress()).isEqualTo(1);
   }
 
   @Test
@@ -171,19 +174,6 @@ class RunKeyFiguresTest {
             Tuple.tuple(1_700L, "learning rate 0.001 → 0.0005"),
             Tuple.tuple(430L, ""),
             Tuple.tuple(860L, "checkpoint"));
-  }
-
-  @Test
-  void offersOnlyActionsThatTheStateAllows() {
-    assertThat(AllowedRunActions.of(RunState.RUNNING))
-        .contains(RunAction.PAUSE)
-        .doesNotContain(RunAction.RETRY);
-    assertThat(AllowedRunActions.of(RunState.PAUSED))
-        .contains(RunAction.RESUME)
-        .doesNotContain(RunAction.PAUSE);
-    assertThat(AllowedRunActions.of(RunState.FAILED))
-        .contains(RunAction.RETRY)
-        .doesNotContain(RunAction.CANCEL);
   }
 
   private RunKeyFigures figures(RunState state) {

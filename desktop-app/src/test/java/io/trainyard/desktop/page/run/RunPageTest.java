@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartFrame;
@@ -39,6 +40,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +58,8 @@ class RunPageTest {
       new TestMaster()
           .on("/api/v1/runs/" + ExampleRun.ID, ExampleRun.run(RunState.SUCCEEDED))
           .on("/api/v1/runs/" + ExampleRun.ID + "/metrics", ExampleRun.metrics())
-          .on("/api/v1/runs/" + ExampleRun.ID + "/logs", ExampleRun.logs());
+          .on("/api/v1/runs/" + ExampleRun.ID + "/logs", ExampleRun.logs())
+          .on("/api/v1/models", new ModelList(List.of()));
   private final List<String> opened = new ArrayList<>();
   private final List<UserNotifications.Action> offered = new ArrayList<>();
   private PageContext context;
@@ -235,7 +238,11 @@ class RunPageTest {
 
     onWindow(
         () -> {
-          ((Button) page.node().lookup("#run-report")).fire();
+          ((Button)
+                  ((ScrollPane) page.node().lookup("ModelUseView"))
+                      .getContent()
+                      .lookup("#run-report"))
+              .fire();
           return page;
         });
 
@@ -359,30 +366,5 @@ class RunPageTest {
     public void failed(String what, Exception failure) {
       throw new AssertionError(what, failure);
     }
-  }
-
-  @Test
-  void aQuestionAboutOneRunClosesWhenAnotherIsShown() throws Exception {
-    master.on("/api/v1/runs/other", ExampleRun.run(RunState.RUNNING));
-    RunViewModel viewModel = onWindow(() -> new RunViewModel(context));
-    ConfirmationBar bar = onWindow(() -> new ConfirmationBar(context.texts()));
-    onWindow(
-        () -> {
-          viewModel.show(ExampleRun.ID);
-          return bar;
-        });
-    await().atMost(LIMIT).until(() -> onWindow(() -> viewModel.run().get() != null));
-
-    List<Boolean> visible =
-        onWindow(
-            () -> {
-              new RunConfirmations(viewModel, context.texts(), bar).cancel();
-              boolean before = bar.isVisible();
-              viewModel.show("other");
-              viewModel.close();
-              return List.of(before, bar.isVisible());
-            });
-
-    assertThat(visible).containsExactly(true, false);
   }
 }

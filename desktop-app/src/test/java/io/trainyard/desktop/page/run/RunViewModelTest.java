@@ -78,7 +78,7 @@ class RunViewModelTest {
   @Test
   void allowsANewActionAfterACancelledOne() {
     viewModel.show("a");
-    viewModel.pause();
+    viewModel.steer(new SteerRequest(0.1, null));
     assertThat(viewModel.requestPending().get()).isTrue();
 
     window.tasks().tasks().listed().get(0).cancel();

@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +48,15 @@ public final class TestMaster implements AutoCloseable {
 
   /** Sets where the response for a path comes from, for each request. */
   public TestMaster onEach(String path, Supplier<Object> source) {
+    return onQuery(path, query -> source.get());
+  }
+
+  /** The same for a response that depends on the query. */
+  public TestMaster onQuery(String path, Function<String, Object> source) {
     server.createContext(
         path,
         exchange -> {
-          Object body = source.get();
+          Object body = source.apply(String.valueOf(exchange.getRequestURI().getQuery()));
           int status = body instanceof Problem problem ? problem.status() : 200;
           String type = body instanceof Problem ? Problem.MEDIA_TYPE : "application/json";
           requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());

@@ -20,12 +20,6 @@ final class FakeSearchApi implements SearchApi {
   @Nullable TrainyardException refusal;
 
   @Override
-  public List<SearchView> list() {
-    check();
-    return List.copyOf(searches);
-  }
-
-  @Override
   public SearchView find(String searchId) {
     check();
     return searches.stream()

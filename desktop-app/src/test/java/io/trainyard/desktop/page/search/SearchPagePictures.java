@@ -1,7 +1,9 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.page.FakeWindow;
@@ -16,6 +18,7 @@ import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +50,8 @@ final class SearchPagePictures {
   private final int[] size;
   private final FakeWindow window = new FakeWindow();
   private final FakeSearchApi api = new FakeSearchApi();
-  private final SearchesPage page;
+  private final FakeConnection cluster;
+  private final SearchPage page;
   private final Scene scene;
 
   private SearchPagePictures(
@@ -56,7 +60,8 @@ final class SearchPagePictures {
     this.theme = theme;
     this.language = language;
     this.size = size;
-    this.page = new SearchesPage(context(new FakeConnection(master.client())), api);
+    this.cluster = new FakeConnection(master.client());
+    this.page = new SearchPage(context(cluster), api);
     this.scene = new Scene(frame(), size[0], size[1]);
   }
 
@@ -131,11 +136,9 @@ final class SearchPagePictures {
     api.searches.add(ExampleSearches.search("waiting", SearchState.PAUSED, 20, List.of()));
     page.onShown();
     window.tasks().doAll();
-    take("1-list");
-    fire("#new-search");
+
     take("2-form");
-    fire("#all-searches");
-    window.tasks().doAll();
+
     open(0);
     take("3-table");
     fire("#view-parallel");
@@ -144,8 +147,7 @@ final class SearchPagePictures {
     fire("#view-scatter");
     highlight();
     take("5-scatter");
-    fire("#all-searches");
-    window.tasks().doAll();
+
     open(1);
     take("6-finished");
     stage.close();
@@ -157,9 +159,9 @@ final class SearchPagePictures {
   }
 
   private void open(int row) {
-    var table = (javafx.scene.control.TableView<?>) scene.lookup("#searches-table");
-    table.getSelectionModel().clearAndSelect(row);
-    press(table, KeyCode.ENTER);
+    cluster.setSnapshot(
+        new ClusterSnapshot(null, null, List.of(), api.searches, DatasetNames.NONE, Instant.EPOCH));
+    page.openSearch(api.searches.get(row).searchId());
     window.tasks().doAll();
   }
 

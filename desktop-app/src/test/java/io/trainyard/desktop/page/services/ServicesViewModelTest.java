@@ -137,7 +137,7 @@ class ServicesViewModelTest {
   }
 
   @Test
-  void aWorkerThatStartsAgainIsLostAsOnOverview() {
+  void aWorkerThatStartsAgainIsNotLost() {
     Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
     WorkerView lost =
         new WorkerView("LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, null);
@@ -151,8 +151,7 @@ class ServicesViewModelTest {
                     OptionalDouble.empty())
                 .workers())
         .containsExactly(
-            new ServiceSummary(
-                "worker-1", "a", StatusTone.DANGER, "Lost", List.of("process: Starting")));
+            new ServiceSummary("worker-1", "a", StatusTone.WARNING, "Starting", List.of()));
   }
 
   @Test

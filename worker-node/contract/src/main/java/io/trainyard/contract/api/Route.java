@@ -58,6 +58,7 @@ public enum Route {
   DATASET_REMOVE("DELETE", "/api/v1/datasets/{dataset}", TOKEN, MASTER),
   DATASET_WARM("POST", "/api/v1/datasets/{dataset}/warm", TOKEN, MASTER),
   DATASET_CHUNKS("GET", "/api/v1/datasets/{dataset}/chunks", TOKEN, MASTER),
+  DATASET_ITEMS("GET", "/api/v1/datasets/{dataset}/items", TOKEN, MASTER),
   DATASET_SAMPLES("GET", "/api/v1/datasets/{dataset}/samples", TOKEN, MASTER),
   DATASET_DEFAULTS("GET", "/api/v1/datasets/{dataset}/defaults", TOKEN, MASTER),
   DATASET_VERSIONS("GET", "/api/v1/datasets/{dataset}/versions", TOKEN, MASTER),

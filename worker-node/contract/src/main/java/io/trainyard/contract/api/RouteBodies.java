@@ -12,6 +12,7 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -124,6 +125,7 @@ public final class RouteBodies {
       case DATASET -> Optional.of(DatasetView.class);
       case DATASET_CHUNKS -> Optional.of(ChunkMap.class);
       case DATASET_SAMPLES, MODEL_TEST_ITEMS -> Optional.of(SampleList.class);
+      case DATASET_ITEMS -> Optional.of(ItemList.class);
       case DATASET_DEFAULTS -> Optional.of(DatasetDefaultsView.class);
       case UPLOADS -> Optional.of(UploadList.class);
       case UPLOAD_STAGE, UPLOAD, UPLOAD_CHANGE -> Optional.of(StagedUpload.class);

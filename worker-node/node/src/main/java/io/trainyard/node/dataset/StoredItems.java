@@ -101,6 +101,10 @@ final class StoredItems {
         chunk(position).raw(), indexInChunk(position) * bytes + labelBytes, bytes - labelBytes);
   }
 
+  List<String> texts(int position) {
+    return chunk(position).texts(indexInChunk(position));
+  }
+
   ItemGroups groups() {
     return ItemNotes.groups(manifest, blobs);
   }
@@ -123,7 +127,7 @@ final class StoredItems {
     }
   }
 
-  private Split splitOf(int position) {
+  Split splitOf(int position) {
     if (position < history.position(Split.VALIDATION, 0)) {
       return Split.TRAINING;
     }

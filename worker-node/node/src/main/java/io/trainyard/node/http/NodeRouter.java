@@ -16,6 +16,7 @@ import io.trainyard.node.http.route.DocsRoutes;
 import io.trainyard.node.http.route.EncoderRoutes;
 import io.trainyard.node.http.route.ExportRoute;
 import io.trainyard.node.http.route.HealthRoutes;
+import io.trainyard.node.http.route.ItemRoutes;
 import io.trainyard.node.http.route.MetricsRoutes;
 import io.trainyard.node.http.route.ModelRoutes;
 import io.trainyard.node.http.route.ReportRoute;
@@ -144,6 +145,7 @@ record NodeRouter(
     new SearchRoutes(master.searches()).addTo(handlers, executors.shortCalls());
     new TokenRoutes(master.tokens()).addTo(handlers, executors.shortCalls());
     new DatasetRoutes(master.datasets()).addTo(handlers, executors);
+    new ItemRoutes(master.datasets(), master.assessments()).addTo(handlers, executors);
     new StagedUploadRoutes(master.uploads()).addTo(handlers, executors);
     new ModelRoutes(master.models(), executors, limits, version).addTo(handlers);
     new ExportRoute(master.transfers(), executors.transfers(), limits).addTo(handlers);

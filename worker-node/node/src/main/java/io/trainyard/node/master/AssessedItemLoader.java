@@ -48,7 +48,7 @@ public final class AssessedItemLoader {
     Map<Place, Place> large =
         load(both.stream().map(AssessedItem::place), SampleList.ASKED_PICTURE_SIDE);
     Map<Place, Place> small =
-        load(both.stream().flatMap(AssessedItemLoader::similar), SIMILAR_PICTURE_SIDE);
+        load(both.stream().flatMap(AssessedItemLoader::mostSimilar), SIMILAR_PICTURE_SIDE);
     UnaryOperator<AssessedItem> filled =
         item ->
             new AssessedItem(
@@ -56,7 +56,7 @@ public final class AssessedItemLoader {
                 item.actual(),
                 item.predicted(),
                 item.probability(),
-                similar(item).map(place -> small.getOrDefault(place, place)).toList());
+                mostSimilar(item).map(place -> small.getOrDefault(place, place)).toList());
     return all.withItems(
         new ItemPage(all.mistakes().total(), worst.stream().map(filled).toList()),
         new ItemPage(all.doubtfulLabels().total(), doubtful.stream().map(filled).toList()),
@@ -64,11 +64,20 @@ public final class AssessedItemLoader {
   }
 
   List<Place> filled(List<Place> places) {
-    Map<Place, Place> found = load(places.stream(), SampleList.ASKED_PICTURE_SIDE);
+    return filled(places, SampleList.ASKED_PICTURE_SIDE);
+  }
+
+  /** The first of these pictures, and small. */
+  List<Place> similar(List<Place> places) {
+    return filled(places.stream().limit(MOST_SIMILAR).toList(), SIMILAR_PICTURE_SIDE);
+  }
+
+  private List<Place> filled(List<Place> places, int pictureSide) {
+    Map<Place, Place> found = load(places.stream(), pictureSide);
     return places.stream().map(place -> found.getOrDefault(place, place)).toList();
   }
 
-  private static Stream<Place> similar(AssessedItem item) {
+  private static Stream<Place> mostSimilar(AssessedItem item) {
     return item.similar().stream().limit(MOST_SIMILAR);
   }
 

@@ -1,5 +1,8 @@
 package io.trainyard.node.master;
 
+import com.jcraft.jogg.Page;
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
@@ -42,6 +45,8 @@ public final class AssessmentService implements Assessments {
   /** Users page through one assessment. Soft, because it can have many mistakes. */
   private volatile SoftReference<Stored> last = new SoftReference<>(null);
 
+  private volatile SoftReference<ItemLister> lastLister = new SoftReference<>(null);
+
   private record Stored(RunResult result, String datasetId, Assessment assessment) {}
 
   /**
@@ -68,12 +73,7 @@ public final class AssessmentService implements Assessments {
   @Override
   public Assessment assessment(String model, int limit, int offset) throws IOException {
     Run run = new ModelResolver(registry.get()).runWithModel(model);
-    RunResult result = Objects.requireNonNull(run.result());
-    Stored stored = last.get();
-    if (stored == null || !stored.result().equals(result)) {
-      stored = read(run, result);
-      last = new SoftReference<>(stored);
-    }
+    Stored stored = stored(run);
     boolean decided = run.annotations().threshold() != null;
     List<Finding> open =
         stored.assessment().findings().stream()
@@ -82,6 +82,53 @@ public final class AssessmentService implements Assessments {
     return new AssessedItemLoader(items, stored.datasetId())
         .page(stored.assessment().withFindings(open), limit, offset)
         .withVerdict();
+  }
+
+  @Override
+  public ItemList items(String dataset, ItemFilter filter, Page page) throws IOException {
+    if (filter.model() == null) {
+      return lister(dataset).page(filter, null, index -> KnownAnswers.NONE, page);
+    }
+    Run run = new ModelResolver(registry.get()).runWithModel(filter.model());
+    if (!dataset.equals(run.datasetId())) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "model",
+          "The model has learned another dataset, or another version of this one.");
+    }
+    return lister(dataset)
+        .page(
+            filter,
+            run.result(),
+            index -> new KnownAnswers(stored(run).assessment(), improvements.answersOf(run), index),
+            page);
+  }
+
+  private ItemLister lister(String dataset) {
+    ItemLister lister = lastLister.get();
+    if (lister == null || !lister.dataset().equals(dataset)) {
+      VersionChain stored =
+          improvements
+              .datasets()
+              .apply(dataset)
+              .orElseThrow(
+                  () ->
+                      new TrainyardException(
+                          ErrorCode.DATASET_NOT_FOUND, "The dataset has been removed."));
+      lister = new ItemLister(dataset, stored, items);
+      lastLister = new SoftReference<>(lister);
+    }
+    return lister;
+  }
+
+  private Stored stored(Run run) throws IOException {
+    RunResult result = Objects.requireNonNull(run.result());
+    Stored stored = last.get();
+    if (stored == null || !stored.result().equals(result)) {
+      stored = read(run, result);
+      last = new SoftReference<>(stored);
+    }
+    return stored;
   }
 
   private Stored read(Run run, RunResult result) throws IOException {

@@ -166,7 +166,7 @@ record ImprovementFinder(
     return caveats;
   }
 
-  private Optional<ModelAnswers> answersOf(Run run) throws IOException {
+  Optional<ModelAnswers> answersOf(Run run) throws IOException {
     Optional<String> id = run.answersId();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     return id.isPresent() && answers.copyTo(id.get(), bytes)

@@ -1,5 +1,7 @@
 package io.trainyard.node.service;
 
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
@@ -17,6 +19,12 @@ public interface Assessments {
    * @param offset number of items to skip in both lists
    */
   Assessment assessment(String model, int limit, int offset) throws IOException;
+
+  /** A part of a list of items; a brief one has only their labels and answers. */
+  record Page(int offset, int limit, boolean brief) {}
+
+  /** The items of a dataset, which is given by its id, with the answers of the filter's model. */
+  ItemList items(String dataset, ItemFilter filter, Page page) throws IOException;
 
   /** Adds the pictures to their positions. */
   SimilarPictures withPictures(SimilarPictures positions);

@@ -1,6 +1,9 @@
 package io.trainyard.node.http;
 
+import com.jcraft.jogg.Page;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
@@ -115,6 +118,11 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
         "test items of " + model + " " + actual + " " + predicted,
         Route.MODEL_TEST_ITEMS,
         SampleList.class);
+  }
+
+  @Override
+  public ItemList items(String dataset, ItemFilter filter, Page page) {
+    return backend.answer("items " + filter + " " + page, Route.DATASET_ITEMS, ItemList.class);
   }
 
   @Override

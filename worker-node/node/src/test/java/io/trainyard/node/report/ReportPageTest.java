@@ -87,7 +87,7 @@ class ReportPageTest {
     assertThat(text(page))
         .contains(
             "Expect about 98 % right",
-            " items that the answering network did not learn. The range is",
+            " items that were held out of the training. The range is",
             "contains items of the data",
             "trainyard clone ",
             "Confusion matrix of the 100 test items",

@@ -79,6 +79,41 @@ routes:
     description: Shows for each chunk how many Cassandra nodes hold it and whether Redis caches it.
     errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
+  DATASET_ITEMS:
+    summary: List the items of a dataset
+    description: >-
+      Returns a page of the items that match, in their stored order, each with its file or cells.
+      With `model`, held-out items also have its answer. The first filter by `label` or `text` reads
+      the whole dataset.
+    query:
+      - name: label
+        description: Only items of this class, or with this tag.
+        schema: {type: string}
+      - name: text
+        description: Only items whose file name, cells or texts contain this, in any letter case.
+        schema: {type: string}
+      - name: model
+        description: A model that has learned this version of the dataset.
+        schema: {type: string}
+      - name: answer
+        description: Only items to which the model has given this class.
+        schema: {type: string}
+      - name: only
+        description: >-
+          `doubtful` lists the items whose label may be wrong, the most doubtful first. `mistakes`
+          lists these and then the other wrong answers; for numbers, the 100 worst.
+        schema: {type: string, enum: [mistakes, doubtful]}
+      - name: offset
+        description: How many items to skip.
+        schema: {type: integer, minimum: 0, default: 0}
+      - name: limit
+        description: At most 100, or 10,000 with `brief`.
+        schema: {type: integer, minimum: 0, maximum: 10000, default: 20}
+      - name: brief
+        description: Whether the items have only their labels and answers.
+        schema: {type: boolean, default: false}
+    errors: [DATASET_NOT_FOUND, MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
   DATASET_SAMPLES:
     summary: Show some items of a dataset
     description: >-

@@ -1,0 +1,43 @@
+package io.trainyard.desktop.page.change;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Decides about several items in one step of Undo. Use it on the JavaFX thread. */
+record Reviews(DatasetChanges changes, List<Review> all) {
+
+  /** Gives the model's answers to the items that have no decision yet. */
+  void accept() {
+    decide(
+        all.stream()
+            .filter(one -> one.decision().isEmpty())
+            .flatMap(one -> one.proposal().map(one::given).stream()));
+  }
+
+  void keep() {
+    decide(
+        all.stream()
+            .map(Review::subject)
+            .filter(Subject::stored)
+            .map(one -> Decision.of(one, Decision.Action.CONFIRM)));
+  }
+
+  void leaveOut() {
+    decide(all.stream().map(one -> Decision.of(one.subject(), Decision.Action.LEAVE_OUT)));
+  }
+
+  /** Changes all labels as the user has changed one: other tags of the items stay. */
+  void relabel(String before, String after) {
+    LabelSet labels = changes.labels();
+    decide(all.stream().map(one -> one.given(labels.changedAlike(one.current(), before, after))));
+  }
+
+  void takeBack() {
+    changes.change(draft -> draft.without(all.stream().map(one -> one.subject().key()).toList()));
+  }
+
+  private void decide(Stream<Decision> decisions) {
+    List<Decision> made = changes.versions().get().isPresent() ? decisions.toList() : List.of();
+    changes.change(draft -> draft.with(made));
+  }
+}

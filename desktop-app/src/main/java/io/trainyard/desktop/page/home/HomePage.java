@@ -1,0 +1,191 @@
+package io.trainyard.desktop.page.home;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ClickableNode;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ServiceProblems;
+import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.datasets.DropInvitation;
+import io.trainyard.desktop.page.runs.RunEntry;
+import io.trainyard.desktop.page.runs.RunEntryTexts;
+import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ChangeListener;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import javafx.util.Duration;
+
+/** The drop zone, what trains or waits now, and the latest models. */
+public final class HomePage extends TitledPage {
+  private static final int MAX_WAITING = 5;
+  private static final int MAX_ENDED = 8;
+  private static final Duration REDRAW_INTERVAL = Duration.millis(250);
+
+  private final PageContext context;
+  private final Translations texts;
+  private final ActiveRunCards active;
+  private final VBox problems = new VBox(8);
+  private final VBox waiting = new VBox();
+  private final TitledCard waitingCard;
+  private final VBox ended = new VBox();
+  private final DropInvitation invitation;
+  private final List<Node> actions;
+  private final ScrollPane node;
+  private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
+  private final Timeline redrawTimer = new Timeline();
+
+  public HomePage(PageContext context) {
+    super(PageName.HOME, context.texts());
+    this.context = context;
+    this.texts = context.texts();
+    this.active = new ActiveRunCards(context);
+    this.waitingCard = new TitledCard(texts.get("home.waiting"), waiting);
+    this.invitation = new DropInvitation(context);
+    this.actions = List.of(Buttons.newTraining(context));
+    this.node = build();
+    redrawTimer.getKeyFrames().add(new KeyFrame(REDRAW_INTERVAL, event -> active.draw()));
+    redrawTimer.setCycleCount(Timeline.INDEFINITE);
+  }
+
+  private ScrollPane build() {
+    Hyperlink all = new Hyperlink(texts.get("home.allRuns"));
+    all.setOnAction(event -> context.navigation().open(PageName.MODELS));
+    TitledCard endedCard = new TitledCard(texts.get("home.ended"), ended).withAction(all);
+    Map.of(problems, problems, waitingCard, waiting, endedCard, ended)
+        .forEach(
+            (part, lines) -> part.visibleProperty().bind(Bindings.isNotEmpty(lines.getChildren())));
+    VBox page = new VBox(problems, invitation, active.node(), waitingCard, endedCard);
+    page.getChildren().forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+    page.getStyleClass().add("page");
+    ScrollPane scroll = new ScrollPane(page);
+    scroll.setFitToWidth(true);
+    return scroll;
+  }
+
+  private void refresh() {
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    HomeViewModel runs = HomeViewModel.of(snapshot.runs(), snapshot.searches());
+    invitation.setCompact(!snapshot.runs().isEmpty());
+    active.show(runs.active());
+    waitingCard.note().setText(texts.get("home.runs", runs.waiting().size()));
+    fill(waiting, runs.waiting().stream().limit(MAX_WAITING).map(this::waitingLine));
+    fill(ended, runs.ended().stream().limit(MAX_ENDED).map(this::endedLine));
+    // Without an answer of the cluster, the last known problems would look like the present ones.
+    boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
+    fill(
+        problems,
+        Stream.ofNullable(current ? snapshot.cluster() : null)
+            .flatMap(view -> ServiceProblems.plain(texts, view).stream())
+            .map(ServiceProblems.Entry::box));
+  }
+
+  private static void fill(VBox lines, Stream<Node> next) {
+    ClickableNode.updateKeepingFocus(lines, () -> lines.getChildren().setAll(next.toList()));
+  }
+
+  private Node waitingLine(RunView run) {
+    String reason = ReasonTexts.of(texts, run);
+    return line(
+        run.runId(),
+        RunTexts.name(run),
+        reason,
+        () -> context.navigation().openRun(run.runId()),
+        LabelFactory.muted(reason));
+  }
+
+  /** The line of a search shows the result of its best trial. */
+  private Node endedLine(RunEntry entry) {
+    RunEntryTexts words = new RunEntryTexts(texts);
+    StatePill state = new StatePill();
+    words.showState(entry, state);
+    Label ago =
+        LabelFactory.caption(texts.formats().ago(entry.endedAt(), context.clock().instant()));
+    ago.setMinWidth(84);
+    ago.setAlignment(Pos.CENTER_RIGHT);
+    Label score = new Label(new EstimateTexts(texts).figure(entry.run()));
+    score.setMinWidth(Label.USE_PREF_SIZE);
+    String about =
+        entry.group() == null
+            ? context.connection().snapshot().get().datasets().of(entry.run())
+            : words.size(entry.group());
+    Runnable open =
+        () ->
+            entry
+                .searchId()
+                .ifPresentOrElse(
+                    context.navigation()::openSearch,
+                    () -> context.navigation().openRun(entry.id()));
+    return line(
+        entry.id(),
+        words.title(entry),
+        words.state(entry),
+        open,
+        LabelFactory.caption(about),
+        LabelFactory.spacer(),
+        score,
+        state,
+        ago);
+  }
+
+  private static Node line(String id, String title, String state, Runnable open, Node... rest) {
+    Label name = LabelFactory.strong(title);
+    name.setMinWidth(Label.USE_PREF_SIZE);
+    HBox line = LabelFactory.line(10, name);
+    line.getChildren().addAll(rest);
+    line.getStyleClass().addAll("row", "pickable");
+    line.setId(id);
+    ClickableNode.makeClickable(line, title + ", " + state, open);
+    return line;
+  }
+
+  @Override
+  public List<Node> actions() {
+    return actions;
+  }
+
+  @Override
+  public Node node() {
+    return node;
+  }
+
+  @Override
+  public void onShown() {
+    context.connection().snapshot().addListener(clusterListener);
+    context.connection().state().addListener(clusterListener);
+    refresh();
+    redrawTimer.play();
+  }
+
+  @Override
+  public void onHidden() {
+    context.connection().snapshot().removeListener(clusterListener);
+    context.connection().state().removeListener(clusterListener);
+    redrawTimer.stop();
+    active.show(List.of());
+  }
+
+  @Override
+  public void close() {
+    onHidden();
+  }
+}

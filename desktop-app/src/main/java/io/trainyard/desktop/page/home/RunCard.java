@@ -1,0 +1,134 @@
+package io.trainyard.desktop.page.home;
+
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.ClickableNode;
+import io.trainyard.desktop.control.KeyFigureLabel;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelTypeColour;
+import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.control.Sparkline;
+import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.live.LiveFeeds;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.run.RemainingTime;
+import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** An active run: loss curve, progress and key figures. */
+final class RunCard extends VBox {
+  private static final double CURVE_HEIGHT = 36;
+  private static final double FIGURE_WIDTH = 61;
+  private static final double WIDTH_FOR_SPEED = 380;
+
+  /** In a narrow card, the encoder is cut off but not the model type. */
+  private static final double TYPE_WIDTH = 36;
+
+  private final PageContext context;
+  private final Translations texts;
+  private final LatestRunMetrics metrics = new LatestRunMetrics();
+  private final LiveFeeds.Feed feed;
+  private final StatePill state = new StatePill();
+  private final Label name = LabelFactory.strong("");
+  private final Sparkline curve = new Sparkline();
+  private final ProgressMeter meter = new ProgressMeter();
+  private final KeyFigureLabel loss;
+  private final KeyFigureLabel score;
+  private final KeyFigureLabel speed;
+  private final KeyFigureLabel progress = new KeyFigureLabel("").alignRight();
+  private RunView run;
+
+  RunCard(PageContext context, RunView run) {
+    this.context = context;
+    this.texts = context.texts();
+    this.run = run;
+    this.loss = new KeyFigureLabel(texts.get("home.loss"));
+    this.score = new KeyFigureLabel(new ScoreTexts(texts, run.scoreMetric()).get("word"));
+    this.speed = new KeyFigureLabel(texts.get("home.speed"));
+    this.feed = context.live().follow(run.runId(), metrics);
+    build();
+    show(run);
+  }
+
+  private void build() {
+    getStyleClass().addAll("card", "pickable");
+    ModelTypeColour.mark(this, run.model());
+    name.setMinWidth(40);
+    name.setWrapText(true);
+    Label model = LabelFactory.caption(new RunTexts(texts).model(run));
+    model.setMinWidth(TYPE_WIDTH);
+    HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
+    curve.setPrefHeight(CURVE_HEIGHT);
+    curve.setMinHeight(CURVE_HEIGHT);
+    for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
+      keyFigureLabel.setMinWidth(FIGURE_WIDTH);
+    }
+    speed.visibleProperty().bind(widthProperty().greaterThan(WIDTH_FOR_SPEED));
+    speed.managedProperty().bind(speed.visibleProperty());
+    HBox figures = new HBox(14, loss, score, speed, LabelFactory.spacer(), progress);
+    getChildren().addAll(head, curve, meter, figures);
+    HBox.setHgrow(this, Priority.ALWAYS);
+    setPrefWidth(320);
+    setMinWidth(0);
+    setMaxWidth(Double.MAX_VALUE);
+    ClickableNode.makeClickable(
+        this, RunTexts.name(run), () -> context.navigation().openRun(run.runId()));
+  }
+
+  void show(RunView now) {
+    run = now;
+    name.setText(RunTexts.name(now));
+    setAccessibleText(RunTexts.name(now));
+    state.show(texts, now);
+    draw();
+  }
+
+  /** Shows the latest metrics. */
+  void draw() {
+    LocalFormats formats = texts.formats();
+    curve.show(metrics.losses().outline());
+    double done = RunTexts.progress(run);
+    meter.show(done);
+    // The metrics of a long run need a moment to load.
+    RunProgress reported = run.progress();
+    loss.show(formats.loss(firstKnown(metrics.loss(), reported == null ? null : reported.loss())));
+    score.show(new ScoreTexts(texts, run.scoreMetric()).value(metrics.score()));
+    Double reportedSpeed = reported == null ? null : reported.imagesPerSecond();
+    double images =
+        run.state() == RunState.RUNNING
+            ? firstKnown(metrics.imagesPerSecond(), reportedSpeed)
+            : Double.NaN;
+    speed.show(Double.isFinite(images) ? formats.integer(Math.round(images)) : LocalFormats.NONE);
+    progress.show(formats.percent(done), caption());
+  }
+
+  private static double firstKnown(double measured, @Nullable Double reported) {
+    return Double.isNaN(measured) && reported != null ? reported : measured;
+  }
+
+  private String caption() {
+    if (run.state() == RunState.PAUSED || run.state() == RunState.PAUSING) {
+      return texts.get("home.paused");
+    }
+    if (RunTexts.isFinishing(run)) {
+      return texts.get(RunTexts.growsTrees(run) ? "run.figure.trees" : "home.finishing");
+    }
+    return RemainingTime.of(run, metrics.losses())
+        .map(left -> texts.get("home.left", texts.formats().duration(left)))
+        .orElseGet(
+            () -> texts.get(run.state() == RunState.RUNNING ? "home.estimating" : "home.starting"));
+  }
+
+  void close() {
+    feed.close();
+  }
+}

@@ -1,0 +1,222 @@
+package io.trainyard.desktop.page.search;
+
+import io.trainyard.contract.search.SearchState;
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.beans.value.ChangeListener;
+import javafx.scene.Node;
+import javafx.scene.control.Alert;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a search for good hyperparameters, or shows one with its trials. */
+public final class SearchPage extends TitledPage {
+  private static final int UPDATES_PER_REFRESH = 2;
+
+  private final PageContext context;
+  private final Translations texts;
+  private final SearchTexts searchTexts;
+  private final SearchViewModel viewModel;
+
+  private final NewSearchForm form;
+  private final SearchDetailsView details;
+  private final StatePill state = new StatePill();
+  private final Label problem = LabelFactory.wrapped("", "warning-text");
+
+  private final Button pause;
+  private final Button resume;
+  private final Button cancel;
+  private final Button remove;
+
+  private final VBox node = new VBox(problem);
+  private final ChangeListener<ClusterSnapshot> clusterListener =
+      (property, before, now) -> clusterChanged();
+  private int updates;
+
+  public SearchPage(PageContext context) {
+    this(context, SearchApi.of(context.connection()::client));
+  }
+
+  SearchPage(PageContext context, SearchApi api) {
+    super(PageName.SEARCH, context.texts());
+    this.context = context;
+    this.texts = context.texts();
+    this.searchTexts = new SearchTexts(texts);
+    this.viewModel = new SearchViewModel(api, context.tasks(), context.notifications()::failed);
+
+    this.form = new NewSearchForm(context, api, viewModel::open);
+    this.details = new SearchDetailsView(context);
+
+    this.pause = command("pause", () -> viewModel.pause(texts.get("search.pause")));
+    this.resume = command("resume", () -> viewModel.resume(texts.get("search.resume")));
+    this.cancel = command("cancel", () -> confirm("search.cancel", viewModel::cancel));
+    this.remove =
+        command(
+            "remove",
+            () -> confirm("search.remove", action -> viewModel.remove(action, this::showList)));
+
+    build();
+    bind();
+  }
+
+  private Button command(String name, Runnable action) {
+    Button button = Buttons.of(texts.get("search." + name), action);
+    button.setId(name + "-search");
+    return button;
+  }
+
+  private void build() {
+
+    problem.getStyleClass().add("search-problem");
+    node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
+    node.getStylesheets().add(StyleSheets.sheet("page/search/search.css"));
+    Stream.of(state, pause, resume, cancel, remove, problem)
+        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+  }
+
+  private void bind() {
+    viewModel.opened().addListener((property, before, now) -> openedChanged(now));
+    viewModel.refreshError().addListener((property, before, now) -> showRefreshError(now));
+    showRefreshError(null);
+    Stream.of(pause, resume, cancel, remove)
+        .forEach(button -> button.disableProperty().bind(viewModel.busy()));
+  }
+
+  private void showRefreshError(@Nullable String error) {
+    problem.setVisible(error != null);
+    problem.setText(error == null ? "" : texts.get("search.old", error));
+  }
+
+  /** Selects a search that the cluster has reported; shows all models if it was deleted. */
+  public void openSearch(String searchId) {
+    context.connection().snapshot().get().searches().stream()
+        .filter(search -> search.searchId().equals(searchId))
+        .findFirst()
+        .ifPresentOrElse(viewModel::open, this::showList);
+  }
+
+  private void showList() {
+    context.navigation().open(PageName.MODELS);
+  }
+
+  private void showForm() {
+    setTitle(texts.get("search.new"));
+    form.open();
+    showActions();
+    replaceContent(form.node());
+  }
+
+  private void openedChanged(@Nullable SearchView now) {
+    if (now == null) {
+      return;
+    }
+    setTitle(SearchTexts.name(now));
+    RowColumns.State shown = searchTexts.state(now);
+    state.show(shown.tone(), shown.word());
+    if (now.state() == SearchState.RUNNING) {
+      showActions(state, cancel, pause);
+    } else if (now.state() == SearchState.PAUSED) {
+      showActions(state, cancel, resume);
+    } else {
+      showActions(state, remove);
+    }
+    details.show(now);
+    replaceContent(details.node());
+  }
+
+  private void showActions(Node... visible) {
+    Stream.of(state, pause, resume, cancel, remove)
+        .forEach(part -> part.setVisible(List.of(visible).contains(part)));
+  }
+
+  private void replaceContent(Node content) {
+    if (!node.getChildren().contains(content)) {
+      VBox.setVgrow(content, Priority.ALWAYS);
+      node.getChildren().setAll(problem, content);
+      if (node.getScene() != null) {
+        // Without it, the content of a new scroll pane is not in the window yet.
+        node.applyCss();
+        focus();
+      }
+    }
+  }
+
+  /**
+   * Asks before a command that cannot be undone.
+   *
+   * @param key of its text; the keys of the question begin with it
+   */
+  private void confirm(String key, Consumer<String> command) {
+    String action = texts.get(key);
+    Alert question =
+        ConfirmationDialogs.question(
+            texts, texts.get(key + ".title", title().getValue()), texts.get(key + ".text"), action);
+    question.initOwner(node.getScene().getWindow());
+    Consumer<String> confirmed = viewModel.selection().guardAnswer(command);
+    question
+        .showAndWait()
+        .filter(ConfirmationDialogs::isYes)
+        .ifPresent(yes -> confirmed.accept(action));
+  }
+
+  /** Called about once a second. */
+  private void clusterChanged() {
+    form.clusterChanged();
+    SearchView opened = viewModel.opened().get();
+    if (opened != null) {
+      details.showProgress(opened);
+    }
+    if (updates++ % UPDATES_PER_REFRESH == 0) {
+      viewModel.refresh();
+    }
+  }
+
+  @Override
+  public List<Node> titleExtras() {
+    return List.of(state);
+  }
+
+  @Override
+  public List<Node> actions() {
+    return List.of(remove, cancel, pause, resume);
+  }
+
+  @Override
+  public Node node() {
+    return node;
+  }
+
+  @Override
+  public void onShown() {
+    showForm();
+    context.connection().snapshot().addListener(clusterListener);
+    updates = 0;
+    clusterChanged();
+  }
+
+  @Override
+  public void onHidden() {
+    context.connection().snapshot().removeListener(clusterListener);
+    viewModel.closeSearch();
+  }
+
+  @Override
+  public void close() {
+    onHidden();
+  }
+}

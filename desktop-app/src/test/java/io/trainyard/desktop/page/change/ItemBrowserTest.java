@@ -1,0 +1,199 @@
+package io.trainyard.desktop.page.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.desktop.page.SampleOptions;
+import io.trainyard.desktop.page.SamplePhotos;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A dataset of 100,000 photos of the class a, for each of which the model answers b. */
+class ItemBrowserTest {
+  private static final String ITEMS = "/api/v1/datasets/id/items";
+  private static final int TOTAL = 100_000;
+  private static final ItemFilter ANSWERED = new ItemFilter(null, null, "a", null, null);
+
+  @TempDir Path folder;
+  private ChangedDataset own;
+  private ItemBrowser browser;
+  private boolean photos = true;
+  private boolean down;
+
+  @BeforeEach
+ @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
+  void open() throws Exception {
+    own = new ChangedDataset(folder, SampleOptions.photos());
+    own.master.onQuery(ITEMS, this::page);
+    own.act(
+        () -> {
+          browser = new ItemBrowser(own.changes);
+          VBox.setVgrow(browser, Priority.ALWAYS);
+          own.page.getChildren().add(browser);
+        });
+    act(() -> browser.show("id", List.of("a", "b"), ANSWERED));
+  }
+
+  @AfterEach
+  void close() {
+    own.close();
+  }
+
+  private Object page(String query) {
+    int offset = Integer.parseInt(query.replaceAll(".*offset=(\\d+).*", "$1"));
+    int limit = Integer.parseInt(query.replaceAll(".*limit=(\\d+).*", "$1"));
+    String png =
+        photos && !query.contains("brief")
+            ? Base64.getEncoder().encodeToString(SamplePhotos.png(1))
+            : null;
+    IntFunction<ItemSample> item =
+        at ->
+            new ItemSample(
+                "a",
+                png,
+                null,
+                null,
+                at + ".png",
+                null,
+                photos ? null : Map.of("age", "age " + at));
+    return down
+        ? Problem.of(ErrorCode.INTERNAL, "It broke.")
+        : new ItemList(
+            "id",
+            TOTAL,
+            IntStream.range(offset, Math.min(TOTAL, offset + limit))
+                .mapToObj(
+                    at ->
+                        new ItemList.Item(
+                            "training", at, item.apply(at), "b", 0.9, at == 1, List.of()))
+                .toList());
+  }
+
+  /** Cells ask for their items while they are laid out. */
+  private void act(Runnable action) throws Exception {
+    own.act(action);
+    own.act(() -> {});
+    own.act(() -> {});
+  }
+
+  private void press(KeyCode key, boolean shift) throws Exception {
+    act(
+        () ->
+            browser
+                .lookup(".item-grid")
+                .fireEvent(
+                    new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false)));
+  }
+
+  private Map<String, Decision> decisions() {
+    return own.changes.draft().get().decisions();
+  }
+
+  @Test
+  void goesToTheEndWithoutLoadingWhatLiesBetween() throws Exception {
+    assertThat(own.texts()).contains("100,000 items", "0.png", "a (doubtful)");
+
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.END, false);
+
+    assertThat(own.texts()).contains("99999.png").doesNotContain("0.png");
+    assertThat(own.master.requests()).filteredOn(one -> one.endsWith(ITEMS)).hasSizeLessThan(5);
+  }
+
+  @Test
+  void relabelsARangeThatWasNeverShownInOneStepOfUndo() throws Exception {
+    act(() -> ((ItemGrid) browser.lookup(".item-grid")).selection().selectFirst(5000));
+
+    press(KeyCode.NUMPAD2, false);
+
+    assertThat(decisions()).hasSize(5000).containsKey("training:4999");
+    assertThat(decisions().values()).allMatch(one -> "b".equals(one.label()));
+    act(own.changes::undo);
+    assertThat(decisions()).isEmpty();
+  }
+
+  @Test
+  void tooManyItemsAtOnceAreRefused() throws Exception {
+    act(() -> ((Button) browser.lookup(".items-all")).fire());
+    act(() -> ((Button) browser.lookup(".items-leaveOut")).fire());
+
+    assertThat(decisions()).isEmpty();
+    assertThat(own.window.notifications())
+        .extracting(one -> one.title())
+        .containsExactly("Select at most 10,000 items");
+  }
+
+  @Test
+  void eachKeyDecidesAndPassesTheSelectionOn() throws Exception {
+    for (KeyCode key :
+        List.of(KeyCode.RIGHT, KeyCode.ENTER, KeyCode.K, KeyCode.DELETE, KeyCode.DIGIT1)) {
+      press(key, false);
+    }
+
+    assertThat(decisions().values())
+        .extracting(Decision::action)
+        .containsExactly(
+            Decision.Action.LABEL,
+            Decision.Action.CONFIRM,
+            Decision.Action.LEAVE_OUT,
+            Decision.Action.CONFIRM);
+    assertThat(own.texts()).contains("Now b", "Left out");
+  }
+
+  @Test
+  void takingAnswersInBulkKeepsEarlierDecisions() throws Exception {
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.DELETE, false);
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.HOME, true);
+
+    act(() -> ((Button) browser.lookup(".items-accept")).fire());
+
+    assertThat(own.texts()).contains("Not saved yet: 2 labels corrected · 1 left out");
+  }
+
+  @Test
+  void rowsHaveTheirCellsAndFiltersReachTheMaster() throws Exception {
+    photos = false;
+
+    act(() -> ((ComboBox<?>) browser.lookup(".items-only")).getSelectionModel().select(2));
+
+    assertThat(own.master.query(ITEMS)).contains("model=a", "only=DOUBTFUL");
+    assertThat(own.texts()).contains("age", "age 3", "b · 90 %");
+  }
+
+  @Test
+  void aPageThatFailsSaysWhy() throws Exception {
+    down = true;
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.END, false);
+
+    assertThat(own.texts()).contains("It broke.", "Try again");
+  }
+
+  @Test
+  void aTagIsGivenOrTakenAndOtherTagsStay() {
+    LabelSet tags = new LabelSet(List.of("a", "b", "c"), true);
+
+    assertThat(tags.changedAlike("c", "a", "a|b")).isEqualTo("c|b");
+    assertThat(tags.changedAlike("b|c", "a|b", "a")).isEqualTo("c");
+  }
+}
