@@ -16,6 +16,8 @@ public final class Buttons {
     Button button = new Button(text);
     button.setOnAction(event -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
+    // A name of the user's may have underscores.
+    button.setMnemonicParsing(false);
     return button;
   }
 

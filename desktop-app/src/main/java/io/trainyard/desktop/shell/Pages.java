@@ -3,7 +3,6 @@ package io.trainyard.desktop.shell;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.compare.ComparePage;
 import io.trainyard.desktop.page.datasets.DatasetsPage;
 import io.trainyard.desktop.page.home.HomePage;
@@ -25,7 +24,7 @@ final class Pages implements AutoCloseable {
   private final PageContext context;
   private final ApplicationSession session;
   private final Supplier<Node> otherClusters;
-  private @Nullable SelectedRunsPage run;
+  private @Nullable RunPage run;
 
   Pages(PageContext context, ApplicationSession session, Supplier<Node> otherClusters) {
     this.otherClusters = otherClusters;
@@ -52,8 +51,8 @@ final class Pages implements AutoCloseable {
     };
   }
 
-  SelectedRunsPage run() {
-    SelectedRunsPage now = run;
+  RunPage run() {
+    RunPage now = run;
     if (now == null) {
       now = new RunPage(context, session.browser());
       run = now;
@@ -61,8 +60,8 @@ final class Pages implements AutoCloseable {
     return now;
   }
 
-  SelectedRunsPage compare() {
-    return (SelectedRunsPage) get(PageName.COMPARE);
+  ComparePage compare() {
+    return (ComparePage) get(PageName.COMPARE);
   }
 
   SearchPage searches() {

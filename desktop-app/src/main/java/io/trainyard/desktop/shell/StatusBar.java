@@ -56,9 +56,8 @@ final class StatusBar implements AutoCloseable {
   private void refresh() {
     boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
     ClusterView view = current ? context.connection().snapshot().get().cluster() : null;
-    boolean idle = view == null || view.running() + view.queued() == 0;
-    counts.setText(
-        view == null || idle ? "" : texts.get("shell.counts", view.running(), view.queued()));
+
+    counts.setText(view == null ? "" : texts.get("shell.counts", view.running(), view.queued()));
   }
 
   /** Shows the oldest task and the number of others. */

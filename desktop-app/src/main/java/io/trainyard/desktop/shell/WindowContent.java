@@ -12,7 +12,6 @@ import io.trainyard.desktop.page.Navigation;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -177,9 +176,8 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openRun(String runId) {
-    SelectedRunsPage run = pages.run();
-    run.showRuns(List.of(runId));
-    show(run);
+    pages.run().showRuns(List.of(runId));
+    show(pages.run());
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class ItemBrowser extends VBox {
   private final ComboBox<String> label = new ComboBox<>();
   private final TextField text = new TextField();
   private final Label count = LabelFactory.muted("");
- private final Label note = LabelFactory.wrapped("", "muted");
+  private final Label note = LabelFactory.wrapped("", "muted");
   private final Button retry;
   private final ItemGallery gallery;
   private final Selection request = new Selection();
@@ -53,7 +53,7 @@ public final class ItemBrowser extends VBox {
     this.retry = Buttons.of(texts.get("models.retry"), this::load);
     buildFilters();
     FlowPane filters = new FlowPane(8, 4, only, label, text, count);
- note.visibleProperty().bind(note.textProperty().isNotEmpty());
+    note.visibleProperty().bind(note.textProperty().isNotEmpty());
     Stream.of(only, label, text, note, retry)
         .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
     filters.getStyleClass().add("item-filters");
@@ -144,7 +144,7 @@ public final class ItemBrowser extends VBox {
 
   private void loaded(ItemFilter filter, ItemList first) {
     note.setText("");
- count.setText(texts.get("change.items.count", first.total()));
+    count.setText(texts.get("change.items.count", first.total()));
     gallery.setVisible(first.total() > 0);
     gallery
         .grid()
@@ -160,7 +160,7 @@ public final class ItemBrowser extends VBox {
 
   private void showNothing(String why) {
     count.setText("");
- note.setText(why);
+    note.setText(why);
     retry.setVisible(false);
     gallery.setVisible(false);
     gallery.grid().show(new ItemSource.Loaded(List.of()));

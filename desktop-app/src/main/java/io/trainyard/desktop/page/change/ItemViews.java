@@ -2,10 +2,13 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -16,12 +19,12 @@ import javafx.scene.layout.VBox;
 
 /** Draws an item as a tile, as the cells of a row, or large. Use it on the JavaFX thread. */
 record ItemViews(Translations texts) {
-  static final double TILE_WIDTH = 150;
-  static final double TILE_HEIGHT = 212;
-  private static final double PICTURE = 136;
+  static final double TILE_WIDTH = 142;
+  static final double TILE_HEIGHT = 200;
+  private static final double PICTURE = 128;
   private static final double LARGE = 448;
   private static final int MAX_COLUMNS = 40;
-  private static final int LETTERS_OF_LINE = 60;
+  private static final int LETTERS_OF_LINE = 50;
   private static final double LETTER_WIDTH = 7.4;
 
   /** A column of a gallery. */
@@ -74,32 +77,32 @@ record ItemViews(Translations texts) {
         : 30;
   }
 
-  /** The label, the answer and the cells, as far as these items have them. */
+  /** The texts, the label, the answer and the other cells, as far as these items have them. */
   List<Column> columns(List<ListedItem> some) {
-    Stream<Column> own =
-        Stream.of(
-                text(texts.get("result.item.label"), this::label, some),
-                text(texts.get("result.item.answer"), ListedItem::remark, some))
-            .flatMap(Optional::stream);
-    Stream<Column> cells =
+    Map<Boolean, List<Column>> wide =
         some.stream()
             .flatMap(item -> item.cells().keySet().stream())
             .distinct()
             .limit(MAX_COLUMNS)
-            .flatMap(
-                name -> text(name, item -> item.cells().getOrDefault(name, ""), some).stream());
-    Column decision =
+            .filter(
+                name ->
+                    !some.stream()
+                        .allMatch(
+                            item -> Objects.equals(item.cells().get(name), item.review().label())))
+            .flatMap(name -> text(name, item -> item.cells().getOrDefault(name, ""), some).stream())
+            .collect(
+                Collectors.partitioningBy(one -> one.width() > LETTER_WIDTH * LETTERS_OF_LINE));
+    List<Column> all = new ArrayList<>(wide.getOrDefault(true, List.of()));
+    text(texts.get("result.item.label"), this::label, some).ifPresent(all::add);
+    text(texts.get("result.item.answer"), ListedItem::remark, some).ifPresent(all::add);
+    all.add(
         new Column(
             texts.get("change.rightLabel"),
-            170,
-            item -> new DecisionLine(item, /* withAnswer= */ false));
-    return Stream.of(
-            own,
-            Stream.of(decision),
-            cells,
-            text(texts.get("result.item.place"), ListedItem::name, some).stream())
-        .flatMap(Function.identity())
-        .toList();
+            150,
+            item -> new DecisionLine(item, /* withAnswer= */ false)));
+    all.addAll(wide.getOrDefault(false, List.of()));
+    text(texts.get("result.item.place"), ListedItem::name, some).ifPresent(all::add);
+    return all;
   }
 
   /** Empty if none of the items has the text. */
@@ -145,7 +148,9 @@ record ItemViews(Translations texts) {
                     .add(new VBox(LabelFactory.caption(name), LabelFactory.wrapped(cell))));
     ScrollPane scroll = new ScrollPane(facts);
     scroll.setFitToWidth(true);
-    scroll.setPrefSize(item.drawing().isPresent() ? LARGE / 2 : 1.5 * LARGE, LARGE);
+    scroll.setPrefHeight(LARGE);
+    scroll.setMinWidth(item.drawing().isPresent() ? LARGE / 2 : 1.5 * LARGE);
+    scroll.setMaxWidth(scroll.getMinWidth());
     return item.drawing().isPresent() ? new HBox(16, framed(item, LARGE), scroll) : scroll;
   }
 }

@@ -10,7 +10,6 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ImprovementLine;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /** Compares runs: their curves in shared charts, their settings and results in a table. */
-public final class ComparePage extends TitledPage implements SelectedRunsPage {
+public final class ComparePage extends TitledPage {
   private static final double MAX_NAME_WIDTH = 220;
   private static final int MAX_OFFERED = 25;
   private static final double WIDTH_FOR_SMOOTHING = 350;
@@ -221,7 +220,6 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
     menu.show(add, Side.BOTTOM, 0, 4);
   }
 
-  @Override
   public void showRuns(List<String> runIds) {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds);

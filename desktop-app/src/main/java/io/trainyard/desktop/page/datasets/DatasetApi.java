@@ -12,68 +12,49 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.all.KindViews;
 
-/** The dataset calls of the cluster. They block: use them in background tasks only. */
-interface DatasetApi {
-  DatasetList list();
+/**
+ * The dataset calls of the cluster. They block: use them in background tasks only. Tests override
+ * them.
+ */
+class DatasetApi {
 
-  UploadList uploads();
+  private final ClusterConnection clusterConnection;
+
+  DatasetApi(ClusterConnection clusterConnection) {
+    this.clusterConnection = clusterConnection;
+  }
+
+  DatasetList list() {
+    return clusterConnection.client().datasets().list();
+  }
+
+  UploadList uploads() {
+    return clusterConnection.client().datasets().uploads();
+  }
 
   /** Items of the dataset as they were in the files. */
-  SampleList samples(DatasetView dataset);
+  SampleList samples(DatasetView dataset) {
+    return KindViews.of(dataset.kind()).samples(clusterConnection.client().datasets(), dataset);
+  }
 
-  StagedUpload stage(NewDataset dataset, TransferProgress progress);
+  StagedUpload stage(NewDataset dataset, TransferProgress progress) {
+    return clusterConnection.client().datasets().stageOrAsk(dataset, progress);
+  }
 
   /** Renames an upload or reads its files again with other options. */
-  StagedUpload change(String upload, UploadChange change);
+  StagedUpload change(String upload, UploadChange change) {
+    return clusterConnection.client().datasets().change(upload, change);
+  }
 
-  StoreAnswer publish(String upload, boolean leaveOutFaults);
+  StoreAnswer publish(String upload, boolean leaveOutFaults) {
+    return clusterConnection.client().datasets().publish(upload, leaveOutFaults);
+  }
 
-  void discard(String upload);
+  void discard(String upload) {
+    clusterConnection.client().datasets().discard(upload);
+  }
 
-  void remove(String dataset);
-
-  /** Calls the connected cluster. */
-  static DatasetApi of(ClusterConnection clusterConnection) {
-    return new DatasetApi() {
-      @Override
-      public DatasetList list() {
-        return clusterConnection.client().datasets().list();
-      }
-
-      @Override
-      public UploadList uploads() {
-        return clusterConnection.client().datasets().uploads();
-      }
-
-      @Override
-      public SampleList samples(DatasetView dataset) {
-        return KindViews.of(dataset.kind()).samples(clusterConnection.client().datasets(), dataset);
-      }
-
-      @Override
-      public StagedUpload stage(NewDataset dataset, TransferProgress progress) {
-        return clusterConnection.client().datasets().stageOrAsk(dataset, progress);
-      }
-
-      @Override
-      public StagedUpload change(String upload, UploadChange change) {
-        return clusterConnection.client().datasets().change(upload, change);
-      }
-
-      @Override
-      public StoreAnswer publish(String upload, boolean leaveOutFaults) {
-        return clusterConnection.client().datasets().publish(upload, leaveOutFaults);
-      }
-
-      @Override
-      public void discard(String upload) {
-        clusterConnection.client().datasets().discard(upload);
-      }
-
-      @Override
-      public void remove(String dataset) {
-        clusterConnection.client().datasets().remove(dataset);
-      }
-    };
+  void remove(String dataset) {
+    clusterConnection.client().datasets().remove(dataset);
   }
 }

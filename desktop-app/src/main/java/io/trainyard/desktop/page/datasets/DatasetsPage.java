@@ -77,7 +77,7 @@ public final class DatasetsPage extends TitledPage {
   private List<Object> browsed = List.of();
 
   public DatasetsPage(PageContext context) {
-    this(context, DatasetApi.of(context.connection()));
+    this(context, new DatasetApi(context.connection()));
   }
 
   DatasetsPage(PageContext context, DatasetApi api) {

@@ -53,7 +53,7 @@ public final class RunItemsView extends ScrollPane {
   private Loaded load(RunView run) {
     String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
     DatasetView dataset = context.connection().client().datasets().find(ref);
-    return new Loaded(dataset, DatasetApi.of(context.connection()).samples(dataset));
+    return new Loaded(dataset, new DatasetApi(context.connection()).samples(dataset));
   }
 
   private void fill(Loaded loaded) {

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
@@ -14,9 +13,7 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param modelId the id of the model file; null during training
  * @param score on the test split; null during training
  * @param estimate null during training, and from an older master
- * @param bytes size of the model file; 0 during training
  * @param checkpointIteration iteration of the newest checkpoint; 0 for a finished model
  * @param epoch the current epoch; the last one of a finished model
- * @param createdAt creation of the model, or submission of the run during training
  */
 record ModelRow(
     String runId,
@@ -39,17 +34,13 @@ record ModelRow(
     ModelType kind,
     @Nullable String encoder,
     boolean trees,
-    String dataset,
-    String datasetId,
     @Nullable String modelId,
     @Nullable Score score,
     @Nullable Estimate estimate,
-    long bytes,
     long checkpointIteration,
     int epoch,
     int epochs,
-    List<String> labels,
-    Instant createdAt) {
+    List<String> labels) {
   ModelRow {
     labels = List.copyOf(labels);
   }
@@ -72,10 +63,10 @@ record ModelRow(
   }
 
   /** The model of a run, or its newest checkpoint; empty if it has neither. */
-  static Optional<ModelRow> of(RunView run, DatasetNames datasets) {
+  static Optional<ModelRow> of(RunView run) {
     RunResult result = run.result();
     if (result == null) {
-      return Optional.ofNullable(run.checkpoint()).map(saved -> learning(run, saved, datasets));
+      return Optional.ofNullable(run.checkpoint()).map(saved -> learning(run, saved));
     }
     return Optional.of(
         new ModelRow(
@@ -84,40 +75,32 @@ record ModelRow(
             run.model(),
             encoderOf(run.hyperparameters()),
             run.hasTrees(),
-            datasets.of(run),
-            Objects.requireNonNullElse(run.datasetId(), ""),
             result.modelId(),
             result.testScore(),
             result.estimate(),
-            result.modelBytes(),
             0,
             result.epochs(),
             result.epochs(),
-            List.of(),
-            run.submittedAt()));
+            List.of()));
   }
 
-  static ModelRow finished(ModelView model, DatasetNames datasets) {
+  static ModelRow finished(ModelView model) {
     return new ModelRow(
         model.runId(),
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
         model.model(),
         encoderOf(model.hyperparameters()),
         model.hyperparameters().trees(),
-        datasets.of(model.dataset(), model.datasetId()),
-        model.datasetId(),
         model.id(),
         model.testScore(),
         model.estimate(),
-        model.bytes(),
         0,
         model.epochs(),
         model.epochs(),
-        model.labels(),
-        model.createdAt());
+        model.labels());
   }
 
-  private static ModelRow learning(RunView run, Checkpoint checkpoint, DatasetNames datasets) {
+  private static ModelRow learning(RunView run, Checkpoint checkpoint) {
     RunProgress progress = run.progress();
     return new ModelRow(
         run.runId(),
@@ -125,16 +108,12 @@ record ModelRow(
         run.model(),
         encoderOf(run.hyperparameters()),
         false, // Checkpoints have only the network.
-        datasets.of(run),
-        run.datasetId() == null ? "" : run.datasetId(),
         null,
         null,
         null,
-        0,
         checkpoint.iteration(),
         progress == null ? checkpoint.epoch() : progress.epoch(),
         progress == null ? run.hyperparameters().epochs() : progress.epochs(),
-        List.of(),
-        run.submittedAt());
+        List.of());
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunView;
@@ -61,7 +60,7 @@ public final class ModelUseView extends ScrollPane {
       PageContext context, Function<FileChooser, @Nullable File> saveDialog, Runnable saveReport) {
     this.context = context;
     this.texts = context.texts();
-    this.api = ModelApi.of(context.connection()::client);
+    this.api = new ModelApi(context.connection()::client);
     this.save = new SaveModelMenu(context, api, saveDialog);
     Button report =
         Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), saveReport);
@@ -115,11 +114,11 @@ public final class ModelUseView extends ScrollPane {
   }
 
   private void showModels(List<ModelView> all) {
-    DatasetNames datasets = context.connection().snapshot().get().datasets();
+
     // The example of a new token asks the first one.
     models =
         all.stream()
-            .map(one -> ModelRow.finished(one, datasets))
+            .map(ModelRow::finished)
             .sorted(Comparator.comparing(one -> !one.runId().equals(runId)))
             .toList();
     Optional<ModelRow> own = models.stream().filter(one -> one.runId().equals(runId)).findFirst();

@@ -103,7 +103,7 @@ final class PredictTokensView extends VBox {
     dialog.setTitle(texts.get("models.token.title"));
     dialog.setHeaderText(dialog.getTitle());
     DialogPane pane = dialog.getDialogPane();
-    PredictTokenApi api = PredictTokenApi.of(context.connection()::client);
+    PredictTokenApi api = new PredictTokenApi(context.connection()::client);
     pane.setContent(
         new PredictTokensView(context, api, models, token -> confirm(texts, pane, token)));
     pane.getButtonTypes()

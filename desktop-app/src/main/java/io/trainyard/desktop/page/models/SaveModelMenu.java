@@ -45,10 +45,7 @@ final class SaveModelMenu extends MenuButton {
 
   /** Offers the model of a run that has succeeded. */
   void show(RunView run) {
-    offer(ModelRow.of(run, context.connection().snapshot().get().datasets()).orElseThrow());
-  }
-
-  void offer(ModelRow finished) {
+    ModelRow finished = ModelRow.of(run).orElseThrow();
     shown = finished;
     getItems().stream()
         .filter(item -> item.getUserData() == ModelFormat.ONNX)

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.kind.FileButtons;
@@ -45,7 +44,7 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   /** Creates the pane without a model. */
   public TryPane(DatasetChanges changes) {
-    this(changes, ModelApi.of(changes.context().connection()::client));
+    this(changes, new ModelApi(changes.context().connection()::client));
   }
 
   TryPane(DatasetChanges changes, ModelApi api) {
@@ -67,8 +66,8 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   /** Shows the models of runs, or their newest checkpoints. The same runs keep their answers. */
   public void show(List<RunView> runs) {
-    DatasetNames datasets = context.connection().snapshot().get().datasets();
-    tried.show(runs.stream().flatMap(run -> ModelRow.of(run, datasets).stream()).toList());
+
+    tried.show(runs.stream().flatMap(run -> ModelRow.of(run).stream()).toList());
   }
 
   /**

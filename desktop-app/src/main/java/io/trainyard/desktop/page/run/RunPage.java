@@ -13,9 +13,9 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.datasets.RunItemsView;
 import io.trainyard.desktop.page.runs.RunCommand;
 import io.trainyard.desktop.page.runs.RunCommandExecutor;
@@ -55,7 +55,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The page of one run: its result, key figures, live charts, log, configuration and actions. */
-public final class RunPage implements SelectedRunsPage {
+public final class RunPage implements Page {
   private static final Duration REFRESH_INTERVAL = Duration.millis(250);
 
   private final PageContext context;
@@ -296,7 +296,6 @@ public final class RunPage implements SelectedRunsPage {
     }
   }
 
-  @Override
   public void showRuns(List<String> runIds) {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds.get(0));

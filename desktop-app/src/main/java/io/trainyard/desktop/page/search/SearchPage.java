@@ -49,7 +49,7 @@ public final class SearchPage extends TitledPage {
   private int updates;
 
   public SearchPage(PageContext context) {
-    this(context, SearchApi.of(context.connection()::client));
+    this(context, new SearchApi(context.connection()::client));
   }
 
   SearchPage(PageContext context, SearchApi api) {

@@ -39,7 +39,7 @@ class ItemBrowserTest {
   private boolean down;
 
   @BeforeEach
- @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
+  @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
   void open() throws Exception {
     own = new ChangedDataset(folder, SampleOptions.photos());
     own.master.onQuery(ITEMS, this::page);

@@ -17,6 +17,7 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -63,7 +64,11 @@ class DatasetsViewModelTest {
   }
 
   /** A cluster with the golden dataset that records all calls. */
-  private static final class Calls implements DatasetApi {
+  private static final class Calls extends DatasetApi {
+    Calls() {
+      super(FakeConnection.NONE);
+    }
+
     final List<String> asked = new CopyOnWriteArrayList<>();
     final List<StagedUpload> staged = new ArrayList<>();
     @Nullable CountDownLatch held;

@@ -19,6 +19,7 @@ import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.desktop.page.run.FakeConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster with one uploaded table, which responds immediately and records all changes. */
-final class FakeDatasetApi implements DatasetApi {
+final class FakeDatasetApi extends DatasetApi {
+  FakeDatasetApi() {
+    super(FakeConnection.NONE);
+  }
+
   private static final Instant NOW = Instant.parse("2026-12-19T20:00:00Z");
 
   final List<String> requests = new ArrayList<>();

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.task.ManualTaskExecutor;
@@ -22,8 +21,7 @@ class ClassifiedPicturesViewModelTest {
   private final ManualTaskExecutor tasks = new ManualTaskExecutor();
   private final ClassifiedPicturesViewModel pictures =
       new ClassifiedPicturesViewModel(api, tasks.tasks(), new Translations(Language.ENGLISH));
-  private final ModelRow model =
-      ModelRow.finished(FakeModelApi.model("pets", ModelType.CNN, 0.9), DatasetNames.NONE);
+  private final ModelRow model = ModelRow.finished(FakeModelApi.model("pets", ModelType.CNN, 0.9));
 
   private void create(String... names) throws IOException {
     for (String name : names) {

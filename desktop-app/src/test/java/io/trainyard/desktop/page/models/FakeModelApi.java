@@ -27,6 +27,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.kind.table.ShipTable;
+import io.trainyard.desktop.page.run.FakeConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,7 +43,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster that responds immediately and records all calls. */
-final class FakeModelApi implements ModelApi {
+final class FakeModelApi extends ModelApi {
+  FakeModelApi() {
+    super(FakeConnection.NONE::client);
+  }
+
   static final Instant NOW = Instant.parse("2026-11-25T14:12:00Z");
 
   final List<String> requests = new ArrayList<>();

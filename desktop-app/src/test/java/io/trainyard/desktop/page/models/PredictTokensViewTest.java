@@ -67,22 +67,7 @@ class PredictTokensViewTest {
 
   private static ModelRow model(String label, @Nullable Estimate estimate) {
     return new ModelRow(
-        "a",
-        "a",
-        ModelType.MLP,
-        null,
-        false,
-        "own",
-        "id",
-        "m",
-        null,
-        estimate,
-        1,
-        0,
-        1,
-        1,
-        List.of(label),
-        Instant.EPOCH);
+        "a", "a", ModelType.MLP, null, false, "m", null, estimate, 0, 1, 1, List.of(label));
   }
 
   @Test
@@ -167,7 +152,11 @@ class PredictTokensViewTest {
         });
   }
 
-  private final class Tokens implements PredictTokenApi {
+  private final class Tokens extends PredictTokenApi {
+    Tokens() {
+      super(FakeConnection.NONE::client);
+    }
+
     @Override
     public List<TokenView> list() {
       return List.copyOf(tokens);

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -14,7 +13,6 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -85,8 +83,7 @@ class PredictionCardTest {
 
   @Test
   void theAnswerIsTheGivenTagsAndNotTheLikeliest() throws Exception {
-    ModelRow row =
-        ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97), DatasetNames.NONE);
+    ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     onWindow(
         () -> {
@@ -121,15 +118,13 @@ class PredictionCardTest {
   }
 
   private PredictionCard card(String run) {
-    ModelRow row =
-        ModelRow.finished(FakeModelApi.model(run, ModelType.MLP, 0.97), DatasetNames.NONE);
+    ModelRow row = ModelRow.finished(FakeModelApi.model(run, ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     return new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
   }
 
   private PredictionCard loadedCard() {
-    ModelRow row =
-        ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97), DatasetNames.NONE);
+    ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     PredictionCard card =
         new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
@@ -176,9 +171,7 @@ class PredictionCardTest {
         new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
-            ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9), DatasetNames.NONE),
-            api,
-            held.tasks());
+            ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9)), api, held.tasks());
     prediction.loadDetails(() -> {});
     held.doAll();
 
@@ -191,23 +184,7 @@ class PredictionCardTest {
   @Test
   void saysThatTheAnswerOfAnEncoderIsPending() throws Exception {
     ModelRow row =
-        new ModelRow(
-            "a",
-            "a",
-            ModelType.MLP,
-            "minilm",
-            false,
-            "own",
-            "id",
-            "m",
-            null,
-            null,
-            1,
-            0,
-            1,
-            1,
-            List.of(),
-            Instant.EPOCH);
+        new ModelRow("a", "a", ModelType.MLP, "minilm", false, "m", null, null, 0, 1, 1, List.of());
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     ModelQuestion question = new ModelQuestion.Item(ItemRequest.ofRow(Map.of("review", "Dull.")));
     onWindow(

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemRequest;
@@ -91,19 +90,14 @@ class TriedModelsTest {
   private void finished(String... runs) {
     tried.show(
         Stream.of(runs)
-            .map(
-                run ->
-                    ModelRow.finished(
-                        FakeModelApi.model(run, ModelType.MLP, 0.97), DatasetNames.NONE))
+            .map(run -> ModelRow.finished(FakeModelApi.model(run, ModelType.MLP, 0.97)))
             .toList());
     held.doAll();
   }
 
   private void learning(int epoch, long iteration) {
     tried.show(
-        ModelRow.of(
-                FakeModelApi.learning("live1", ModelType.CNN, epoch, iteration), DatasetNames.NONE)
-            .stream()
+        ModelRow.of(FakeModelApi.learning("live1", ModelType.CNN, epoch, iteration)).stream()
             .toList());
     held.doAll();
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -13,7 +12,6 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
-import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ColumnImportance;
@@ -157,7 +155,8 @@ class ResultViewTest {
     assertThat(texts()).contains("Wrong answers", "1 item");
     assertThat(master.query(items)).contains("model=a", "only=MISTAKES");
     press("Confusion");
-    KeyEvent key = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.UP, false, false, false, false);
+    KeyEvent key =
+        new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.UP, false, false, false, false);
     act(() -> view.lookup(".confusion").fireEvent(key));
 
     assertThat(master.query(items)).contains("label=no", "answer=no");
@@ -256,9 +255,6 @@ class ResultViewTest {
   }
 
   private static Assessment assessment(Estimate estimate) {
-    
-    AssessedItem mistake =
-        new AssessedItem(new AssessedItem.Place("test", 3, null), "yes", "no", 0.97, List.of());
     return new Assessment(
         estimate,
         List.of(),
@@ -275,7 +271,7 @@ class ResultViewTest {
                 new ThresholdCurve.Point(0.5, 0.91, 0.85, 0.05, 0.91))),
         List.of(),
         List.of(new ColumnImportance("age", 0.12, 0.01), new ColumnImportance("port", 0.004, 0.01)),
-        new ItemPage(2, List.of(mistake)),
+        new ItemPage(2, List.of()),
         ItemPage.EMPTY,
         List.of());
   }

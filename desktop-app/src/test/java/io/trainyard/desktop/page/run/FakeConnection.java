@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.client.ClientConfig;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
@@ -8,6 +9,7 @@ import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.log.LogBuffer;
+import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,11 @@ import javafx.beans.property.SimpleObjectProperty;
 
 /** A connection whose runs are set by the test. */
 public final class FakeConnection implements ClusterConnection {
+  /** For tests that ask no cluster. */
+  public static final FakeConnection NONE =
+      new FakeConnection(
+          new TrainyardClient(ClientConfig.of(List.of(URI.create("http://127.0.0.1:1")), "token")));
+
   private final TrainyardClient client;
   private final SimpleObjectProperty<ConnectionState> connectionState =
       new SimpleObjectProperty<>(new ConnectionState.Connected("test", Instant.EPOCH));

@@ -7,12 +7,17 @@ import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.choice.ModelOptions;
+import io.trainyard.desktop.page.run.FakeConnection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster whose searches are set by the test. */
-final class FakeSearchApi implements SearchApi {
+final class FakeSearchApi extends SearchApi {
+  FakeSearchApi() {
+    super(FakeConnection.NONE::client);
+  }
+
   final List<SearchView> searches = new ArrayList<>();
   final List<String> commands = new ArrayList<>();
   final List<SearchRequest> submitted = new ArrayList<>();
