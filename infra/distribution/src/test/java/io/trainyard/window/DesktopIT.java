@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import javafx.scene.Node;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -143,6 +144,9 @@ class DesktopIT {
     window().press(KeyCode.CONTROL, KeyCode.COMMA);
     window().click("#theme-light");
     open(ControlCenterRobot.PAGES.get(2));
+    if (!window().on(() -> ((ToggleButton) window().root().lookup("#runs-tools")).isSelected())) {
+      window().click("#runs-tools");
+    }
     window().write("#runs-filter", "window");
     window()
         .on(
