@@ -86,7 +86,6 @@ final class CurveRenderer extends AbstractXYItemRenderer {
   /** Converts the points of a line to pixels. */
   private record PixelPath(
       ChartLine line, Rectangle2D area, XYPlot plot, ValueAxis domain, ValueAxis range) {
-
     Path2D path() {
       Path2D.Double path = new Path2D.Double(Path2D.WIND_NON_ZERO, line.size() + 1);
       boolean drawing = false;

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.control;
 
 import io.trainyard.desktop.text.Translations;
+import javafx.scene.Node;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar.ButtonData;
@@ -28,6 +29,13 @@ public final class ConfirmationDialogs {
     setAnswers(texts, question.getDialogPane(), yes);
     preferNo(question);
     return question;
+  }
+
+  /** Shows a {@link #question} over the window of a node, and waits for the answer. */
+  public static boolean ask(Node over, Translations texts, String title, String text, String yes) {
+    Alert question = question(texts, title, text, yes);
+    question.initOwner(over.getScene().getWindow());
+    return question.showAndWait().filter(ConfirmationDialogs::isYes).isPresent();
   }
 
   /** Enter and a click in a hurry must not confirm what cannot be undone. */

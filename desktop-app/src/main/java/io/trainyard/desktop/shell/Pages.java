@@ -43,7 +43,6 @@ final class Pages implements AutoCloseable {
       case MODELS -> new RunsPage(context);
       case COMPARE -> new ComparePage(context);
       case DATA -> new DatasetsPage(context);
-
       case SERVICES ->
           new ServicesPage(context, session.localCluster(), session.browser(), otherClusters.get());
       case SEARCH -> new SearchPage(context);

@@ -77,7 +77,6 @@ final class SideBar implements AutoCloseable {
     String title = texts.get(name.titleKey());
     HBox inside =
         LabelFactory.line(10, new FontIcon(name.icon()), LabelFactory.of(title, "side-word"));
-
     ToggleButton item = new ToggleButton();
     item.setGraphic(inside);
     inside.prefWidthProperty().bind(item.widthProperty().subtract(20));

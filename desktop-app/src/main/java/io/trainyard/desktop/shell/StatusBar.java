@@ -23,9 +23,7 @@ final class StatusBar implements AutoCloseable {
   private final PageContext context;
   private final Translations texts;
   private final HBox node = new HBox();
-
   private final Label counts = new Label();
-
   private final HBox tasks = new HBox(8);
   private final ChangeListener<Object> changed = (o, before, now) -> refresh();
   private final ListChangeListener<RunningTask> tasksChanged = change -> showTasks();
@@ -33,15 +31,10 @@ final class StatusBar implements AutoCloseable {
   StatusBar(PageContext context) {
     this.context = context;
     this.texts = context.texts();
-
     node.getStyleClass().add("status-bar-line");
-
     tasks.setAlignment(Pos.CENTER_RIGHT);
-
     counts.setMinWidth(Label.USE_PREF_SIZE);
-
     node.getChildren().addAll(counts, LabelFactory.spacer(), tasks);
-
     context.connection().state().addListener(changed);
     context.connection().snapshot().addListener(changed);
     context.tasks().listed().addListener(tasksChanged);
@@ -85,7 +78,6 @@ final class StatusBar implements AutoCloseable {
 
   @Override
   public void close() {
-
     context.connection().state().removeListener(changed);
     context.connection().snapshot().removeListener(changed);
     context.tasks().listed().removeListener(tasksChanged);

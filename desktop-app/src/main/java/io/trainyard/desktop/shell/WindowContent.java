@@ -347,7 +347,6 @@ final class WindowContent implements Navigation, AutoCloseable {
     }
     // A switch of the mode stops the master on purpose.
     banner.getChildren().setAll(welcome.isBusy() ? List.of() : lostBanner.nodes(state));
-
     side.refresh();
     updateContent();
     // A cluster that is starting answers before its workers can train.

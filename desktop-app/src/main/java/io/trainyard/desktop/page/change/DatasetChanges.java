@@ -280,10 +280,6 @@ public final class DatasetChanges implements AutoCloseable {
     };
   }
 
-  public void decide(Decision decision) {
-    change(now -> now.with(List.of(decision)));
-  }
-
   /** Makes a change that belongs to the one before. */
   void amend(Draft next) {
     // A listener may open another dataset.

@@ -85,7 +85,6 @@ final class DecisionLine extends HBox {
   private List<Node> accept(String proposal) {
     String label = new ChangeTexts(texts).label(proposal);
     Button button = Buttons.of(Material2AL.ARROW_FORWARD, label, reviews::accept);
-
     button.setMinWidth(0);
     button.setAccessibleText(texts.get("change.accept.hint", label));
     button.setTooltip(new Tooltip(button.getAccessibleText()));

@@ -3,6 +3,8 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemFilter.Only;
 import io.trainyard.contract.dataset.ItemList;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.scene.control.Button;
@@ -40,9 +43,11 @@ public final class ItemBrowser extends VBox {
   private final Label note = LabelFactory.wrapped("", "muted");
   private final Button retry;
   private final ItemGallery gallery;
+  private final PauseTransition pause = new PauseTransition(TYPING);
   private final Selection request = new Selection();
   private String dataset = "";
   private ItemFilter preset = ItemFilter.ALL;
+  private Function<ItemFilter, ItemList> firstPage = filter -> new ItemList("", 0, List.of());
 
   public ItemBrowser(DatasetChanges changes) {
     super(8);
@@ -50,7 +55,7 @@ public final class ItemBrowser extends VBox {
     this.context = changes.context();
     this.texts = context.texts();
     this.gallery = new ItemGallery(changes);
-    this.retry = Buttons.of(texts.get("models.retry"), this::load);
+    this.retry = Buttons.of(texts.get("models.retry"), this::retry);
     buildFilters();
     FlowPane filters = new FlowPane(8, 4, only, label, text, count);
     note.visibleProperty().bind(note.textProperty().isNotEmpty());
@@ -79,11 +84,10 @@ public final class ItemBrowser extends VBox {
     label.setAccessibleText(texts.get("result.item.label"));
     Stream.of(only, label)
         .forEach(box -> box.valueProperty().addListener((o, before, now) -> load()));
-    PauseTransition pause = new PauseTransition(TYPING);
     pause.setOnFinished(event -> load());
     text.setPromptText(texts.get("change.items.text"));
     text.setAccessibleText(text.getPromptText());
-    text.setOnKeyTyped(key -> pause.playFromStart());
+    text.textProperty().addListener((o, before, now) -> pause.playFromStart());
   }
 
   /**
@@ -93,6 +97,18 @@ public final class ItemBrowser extends VBox {
    * @param first the user can change it, unless it names an answer
    */
   public void show(String id, List<String> classes, ItemFilter first) {
+    show(
+        id,
+        classes,
+        first,
+        filter ->
+            context.connection().client().datasets().listItems(id, filter, 0, PagedItems.PAGE));
+  }
+
+  /** The same with another source, which may block, for the first page. */
+  public void show(
+      String id, List<String> classes, ItemFilter first, Function<ItemFilter, ItemList> source) {
+    firstPage = source;
     // The boxes must not load anything yet.
     dataset = "";
     preset = first;
@@ -115,10 +131,11 @@ public final class ItemBrowser extends VBox {
   }
 
   private void load() {
+    pause.stop();
     request.changed();
     showNothing(dataset.isEmpty() ? "" : texts.get("change.items.loading"));
     if (!dataset.isEmpty()) {
-      String id = dataset;
+      Function<ItemFilter, ItemList> source = firstPage;
       String chosen = Objects.requireNonNullElse(label.getValue(), "");
       ItemFilter filter =
           new ItemFilter(
@@ -129,14 +146,7 @@ public final class ItemBrowser extends VBox {
               only.getValue().orElse(null));
       context.start(
           request.guard(
-              BackgroundTask.unlisted(
-                      id,
-                      progress ->
-                          context
-                              .connection()
-                              .client()
-                              .datasets()
-                              .listItems(id, filter, 0, PagedItems.PAGE))
+              BackgroundTask.unlisted(dataset, progress -> source.apply(filter))
                   .onSuccess((ItemList first) -> loaded(filter, first))
                   .onFailure(this::failed)));
     }
@@ -154,8 +164,30 @@ public final class ItemBrowser extends VBox {
   }
 
   private void failed(Exception failure) {
-    showNothing(FailureMessage.of(texts, failure).happened());
-    retry.setVisible(true);
+    if (failure instanceof TrainyardException known
+        && known.code() == ErrorCode.MODEL_NOT_FOUND
+        && preset.model() != null
+        && preset.answer() == null
+        && preset.only() == null) {
+      // The model was deleted, but the items are still there.
+      show(
+          dataset,
+          List.copyOf(label.getItems().subList(1, label.getItems().size())),
+          ItemFilter.ALL);
+    } else {
+      note.setText(FailureMessage.of(texts, failure).happened());
+      retry.setVisible(true);
+    }
+  }
+
+  private void retry() {
+    if (gallery.grid().source() instanceof PagedItems paged) {
+      note.setText("");
+      retry.setVisible(false);
+      paged.resume();
+    } else {
+      load();
+    }
   }
 
   private void showNothing(String why) {

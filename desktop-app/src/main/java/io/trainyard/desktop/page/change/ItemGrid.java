@@ -84,7 +84,10 @@ final class ItemGrid extends TableView<Integer> {
     tiles = first.stream().anyMatch(item -> item.drawing().isPresent()) ? fittingTiles() : 0;
     pseudoClassStateChanged(TILES, tiles > 0);
     setFixedCellSize(tiles > 0 ? ItemViews.TILE_HEIGHT : ItemViews.rowHeight(first));
-    arrange(tiles > 0 ? Collections.nCopies(tiles, views.tile()) : views.columns(first));
+    arrange(
+        tiles > 0
+            ? Collections.nCopies(tiles, views.tile())
+            : views.columns(first, next.answered()));
     scrollTo(0);
   }
 

@@ -27,7 +27,7 @@ final class ItemSelection {
       chosen.flip(index);
       anchor = index;
     }
-    cursor = index;
+    cursor = chosen.get(index) || chosen.isEmpty() ? index : chosen.nextSetBit(0);
     changed.run();
   }
 

@@ -9,6 +9,11 @@ import java.util.function.Consumer;
 interface ItemSource {
   int size();
 
+  /** Whether items may have answers, even if the first ones have none. */
+  default boolean answered() {
+    return false;
+  }
+
   /** Empty while it is loaded. */
   Optional<ListedItem> at(int index);
 

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -77,38 +76,50 @@ record ItemViews(Translations texts) {
         : 30;
   }
 
-  /** The texts, the label, the answer and the other cells, as far as these items have them. */
-  List<Column> columns(List<ListedItem> some) {
-    Map<Boolean, List<Column>> wide =
+  /** The texts, the label, the answer and the other cells, as wide as these items need them. */
+  List<Column> columns(List<ListedItem> some, boolean answered) {
+    List<String> names =
         some.stream()
             .flatMap(item -> item.cells().keySet().stream())
             .distinct()
             .limit(MAX_COLUMNS)
-            .filter(
-                name ->
-                    !some.stream()
-                        .allMatch(
-                            item -> Objects.equals(item.cells().get(name), item.review().label())))
-            .flatMap(name -> text(name, item -> item.cells().getOrDefault(name, ""), some).stream())
+            .toList();
+    // If several columns repeat the label, it is unknown which of them is the label.
+    List<String> repeating =
+        names.stream()
+            .filter(name -> some.stream().allMatch(item -> repeatsLabel(item, name)))
+            .toList();
+    Map<Boolean, List<Column>> wide =
+        names.stream()
+            .filter(name -> !repeating.equals(List.of(name)))
+            .map(name -> text(name, item -> item.cells().getOrDefault(name, ""), some))
             .collect(
                 Collectors.partitioningBy(one -> one.width() > LETTER_WIDTH * LETTERS_OF_LINE));
     List<Column> all = new ArrayList<>(wide.getOrDefault(true, List.of()));
-    text(texts.get("result.item.label"), this::label, some).ifPresent(all::add);
-    text(texts.get("result.item.answer"), ListedItem::remark, some).ifPresent(all::add);
+    if (some.stream().anyMatch(item -> item.review().subject().stored())) {
+      all.add(text(texts.get("result.item.label"), this::label, some));
+    }
+    if (answered || some.stream().anyMatch(item -> !item.remark().isEmpty())) {
+      all.add(text(texts.get("result.item.answer"), ListedItem::remark, some));
+    }
     all.add(
         new Column(
             texts.get("change.rightLabel"),
             150,
             item -> new DecisionLine(item, /* withAnswer= */ false)));
     all.addAll(wide.getOrDefault(false, List.of()));
-    text(texts.get("result.item.place"), ListedItem::name, some).ifPresent(all::add);
+    all.add(text(texts.get("result.item.place"), ListedItem::name, some));
     return all;
   }
 
-  /** Empty if none of the items has the text. */
-  private static Optional<Column> text(
+  private static boolean repeatsLabel(ListedItem item, String column) {
+    return Objects.equals(item.cells().get(column), item.review().label());
+  }
+
+  private static Column text(
       String title, Function<ListedItem, String> text, List<ListedItem> some) {
-    int letters = some.stream().map(text).mapToInt(String::length).max().orElse(0);
+    int letters =
+        some.stream().map(text).mapToInt(String::length).filter(n -> n > 0).max().orElse(16);
     double width = 30 + LETTER_WIDTH * Math.min(LETTERS_OF_LINE, Math.max(title.length(), letters));
     Function<ListedItem, Node> content =
         item -> {
@@ -117,7 +128,7 @@ record ItemViews(Translations texts) {
           cell.setMaxHeight(rowHeight(some) - 4);
           return cell;
         };
-    return Optional.of(new Column(title, width, content)).filter(any -> letters > 0);
+    return new Column(title, width, content);
   }
 
   /** The whole item, with the model's answer. */

@@ -7,6 +7,7 @@ import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -96,14 +97,26 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     KindView kind =
         KindViews.of(changes.versions().get().map(all -> all.shown().kind()).orElse(""));
     Optional<String> run = changes.runId();
-    context.start(
-        BackgroundTask.unlisted(
-                name(), progress -> kind.preview(file, context.connection().client().models(), run))
-            .onSuccess(
-                (Optional<ItemDrawing> found) ->
-                    found.ifPresent(
-                        one -> frame.getChildren().add(one.square(context.texts(), side))))
-            .onFailure(failure -> LOG.atDebug().setCause(failure).log("A new item is not drawn")));
+    RunningTask reading =
+        context.start(
+            BackgroundTask.unlisted(
+                    name(),
+                    progress -> kind.preview(file, context.connection().client().models(), run))
+                .onSuccess(
+                    (Optional<ItemDrawing> found) ->
+                        found.ifPresent(
+                            one -> frame.getChildren().add(one.square(context.texts(), side))))
+                .onFailure(
+                    failure -> LOG.atDebug().setCause(failure).log("A new item is not drawn")));
+    // It was only scrolled past.
+    frame
+        .sceneProperty()
+        .addListener(
+            (o, before, now) -> {
+              if (now == null) {
+                reading.cancel();
+              }
+            });
     return frame;
   }
 }

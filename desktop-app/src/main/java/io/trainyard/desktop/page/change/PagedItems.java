@@ -64,6 +64,17 @@ final class PagedItems implements ItemSource {
     return Optional.ofNullable(page).map(items -> items.get(index % PAGE));
   }
 
+  @Override
+  public boolean answered() {
+    return filter.model() != null;
+  }
+
+  /** Goes on after a failure. */
+  void resume() {
+    loading = false;
+    arrived.run();
+  }
+
   private void load(int number) {
     loading = true;
     changes

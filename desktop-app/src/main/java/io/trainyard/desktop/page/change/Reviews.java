@@ -14,9 +14,11 @@ record Reviews(DatasetChanges changes, List<Review> all) {
             .flatMap(one -> one.proposal().map(one::given).stream()));
   }
 
+  /** Of several items, it leaves out those with a decision. */
   void keep() {
     decide(
         all.stream()
+            .filter(one -> all.size() == 1 || one.decision().isEmpty())
             .map(Review::subject)
             .filter(Subject::stored)
             .map(one -> Decision.of(one, Decision.Action.CONFIRM)));

@@ -37,7 +37,6 @@ public final class VersionsCard extends VBox {
     Optional<DatasetChanges.Versions> versions = changes.versions().get();
     Optional<String> limit = changes.limit().get();
     TitledCard card = new TitledCard(texts.get("change.versions"));
-
     versions.ifPresent(all -> fill(card, all));
     limit.ifPresent(why -> card.getChildren().add(LabelFactory.wrapped(why, "muted")));
     getChildren().setAll(versions.isPresent() || limit.isPresent() ? List.of(card) : List.of());

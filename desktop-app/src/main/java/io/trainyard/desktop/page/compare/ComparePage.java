@@ -88,6 +88,7 @@ public final class ComparePage extends TitledPage {
   }
 
   private void build() {
+    setBar(List.of(), List.of(trying, add));
     add.setText(texts.get("compare.add"));
     add.setOnAction(event -> showAddMenu());
     runChips.getStyleClass().add("compare-chosen");
@@ -224,11 +225,6 @@ public final class ComparePage extends TitledPage {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds);
     }
-  }
-
-  @Override
-  public List<Node> actions() {
-    return List.of(trying, add);
   }
 
   @Override

@@ -12,12 +12,8 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.all.KindViews;
 
-/**
- * The dataset calls of the cluster. They block: use them in background tasks only. Tests override
- * them.
- */
+/** The dataset calls of the cluster, which block. Tests override them. */
 class DatasetApi {
-
   private final ClusterConnection clusterConnection;
 
   DatasetApi(ClusterConnection clusterConnection) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -112,14 +111,9 @@ final class DatasetDetailsCard {
   }
 
   private void confirmRemoval(String questionKey, String title, String name, String reference) {
-    Alert question =
-        ConfirmationDialogs.question(texts, title, texts.get(questionKey, name), title);
-    question.initOwner(node.getScene().getWindow());
-    question.setHeaderText(null);
-    question
-        .showAndWait()
-        .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> viewModel.remove(name, reference));
+    if (ConfirmationDialogs.ask(node, texts, title, texts.get(questionKey, name), title)) {
+      viewModel.remove(name, reference);
+    }
   }
 
   private void showFailed(DatasetEntry.Failed failed) {

@@ -23,6 +23,10 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -55,7 +59,6 @@ public final class DatasetsPage extends TitledPage {
   private final UploadPreviewViewModel previewViewModel;
   private final UploadPreviewView preview;
   private final Label count = LabelFactory.muted("");
-  private final List<Node> actions;
   private final HBox node = new HBox(16);
   private final VBox cards = new VBox(16);
   private final ScrollPane scroll = new ScrollPane(cards);
@@ -75,6 +78,8 @@ public final class DatasetsPage extends TitledPage {
   private final VersionsCard versions;
   private final Timeline refreshTimer = new Timeline();
   private List<Object> browsed = List.of();
+  private List<String> listed = List.of();
+  private Set<String> endedBefore = Set.of();
 
   public DatasetsPage(PageContext context) {
     this(context, new DatasetApi(context.connection()));
@@ -104,13 +109,14 @@ public final class DatasetsPage extends TitledPage {
     this.addTab = tabs.add(texts.get("change.newItems"), this::showSelected);
     tabs.add(texts.get("datasets.about"), () -> {});
     DataChooser chooser = new DataChooser(context);
-    this.actions =
+    setBar(
+        List.of(count),
         List.of(
             Buttons.of(
                 Material2OutlinedAL.FOLDER,
                 texts.get("datasets.addFolder"),
                 () -> chooser.pickFolder(node)),
-            Buttons.of(Material2AL.ADD, texts.get("datasets.add"), () -> chooser.pickFiles(node)));
+            Buttons.of(Material2AL.ADD, texts.get("datasets.add"), () -> chooser.pickFiles(node))));
     build(chooser);
     bind();
   }
@@ -186,11 +192,12 @@ public final class DatasetsPage extends TitledPage {
     List<RunView> own =
         entry instanceof DatasetEntry.Stored stored ? modelsOf(stored.view()) : List.of();
     // A model of an earlier version still proposes labels, and can be trained again.
-    changes.open(id, own.stream().map(RunView::runId).findFirst());
+    changes.open(id, steady(own.stream()));
     tabs.setVisible(
         entry instanceof DatasetEntry.Stored stored
             && !KindViews.of(stored.view().kind()).forecasts());
     browse(tabs.isVisible() ? id : "", own);
+    showModels(own);
     trainBar.show(entry);
     if (changes.draft().get().changesAnything() && !changes.refusesAll()) {
       // It would train without the changes.
@@ -212,7 +219,7 @@ public final class DatasetsPage extends TitledPage {
     }
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
-      showItems(dataset);
+      viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
       return List.of(modelsCard, versions, items, details.node());
     }
     return List.of(details.node());
@@ -234,38 +241,36 @@ public final class DatasetsPage extends TitledPage {
         .toList();
   }
 
+  /** The newest, except that runs which end meanwhile must not reset the selection and Undo. */
+  private Optional<String> steady(Stream<RunView> newestFirst) {
+    return newestFirst
+        .map(RunView::runId)
+        .reduce((newer, older) -> endedBefore.contains(newer) ? newer : older);
+  }
+
   private void browse(String id, List<RunView> own) {
-    List<Object> next = List.of(id, own.stream().map(RunView::runId).toList());
-    if (!next.equals(browsed)) {
-      browsed = next;
-      String model =
-          own.stream()
-              .filter(run -> id.equals(run.datasetId()))
-              .map(RunView::runId)
-              .findFirst()
-              .orElse(null);
+    Optional<String> model = steady(own.stream().filter(run -> id.equals(run.datasetId())));
+    if (!List.of(id, model).equals(browsed)) {
+      browsed = List.of(id, model);
       List<String> classes =
           viewModel.selected().get().orElse(null) instanceof DatasetEntry.Stored stored
               ? stored.view().labels()
               : List.of();
-      browser.show(id, classes, new ItemFilter(null, null, model, null, null));
-      models
-          .getChildren()
-          .setAll(
-              own.stream()
-                  .limit(MAX_MODELS)
-                  .map(
-                      run ->
-                          Buttons.of(
-                              RunTexts.name(run), () -> context.navigation().openRun(run.runId())))
-                  .toList());
-      modelsCard.note().setText(own.isEmpty() ? texts.get("models.none") : "");
+      browser.show(id, classes, new ItemFilter(null, null, model.orElse(null), null, null));
     }
   }
 
-  private void showItems(DatasetEntry.Stored dataset) {
+  private void showModels(List<RunView> own) {
+    modelsCard.note().setText(own.isEmpty() ? texts.get("models.none") : "");
+    List<String> ids = own.stream().map(RunView::runId).toList();
+    if (!ids.equals(listed)) {
+      listed = ids;
+      models.getChildren().setAll(own.stream().limit(MAX_MODELS).map(this::opener).toList());
+    }
+  }
 
-    viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
+  private Node opener(RunView run) {
+    return Buttons.of(RunTexts.name(run), () -> context.navigation().openRun(run.runId()));
   }
 
   private void discard() {
@@ -284,16 +289,6 @@ public final class DatasetsPage extends TitledPage {
   }
 
   @Override
-  public List<Node> titleExtras() {
-    return List.of(count);
-  }
-
-  @Override
-  public List<Node> actions() {
-    return actions;
-  }
-
-  @Override
   public Node node() {
     return node;
   }
@@ -306,6 +301,11 @@ public final class DatasetsPage extends TitledPage {
 
   @Override
   public void onShown() {
+    endedBefore =
+        context.connection().snapshot().get().runs().stream()
+            .filter(run -> run.result() != null)
+            .map(RunView::runId)
+            .collect(Collectors.toSet());
     viewModel.refresh();
     refreshTimer.play();
   }

@@ -32,6 +32,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
@@ -49,7 +50,6 @@ public final class HomePage extends TitledPage {
   private final TitledCard waitingCard;
   private final VBox ended = new VBox();
   private final DropInvitation invitation;
-  private final List<Node> actions;
   private final ScrollPane node;
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final Timeline redrawTimer = new Timeline();
@@ -61,7 +61,7 @@ public final class HomePage extends TitledPage {
     this.active = new ActiveRunCards(context);
     this.waitingCard = new TitledCard(texts.get("home.waiting"), waiting);
     this.invitation = new DropInvitation(context);
-    this.actions = List.of(Buttons.newTraining(context));
+    setBar(List.of(), List.of(Buttons.newTraining(context)));
     this.node = build();
     redrawTimer.getKeyFrames().add(new KeyFrame(REDRAW_INTERVAL, event -> active.draw()));
     redrawTimer.setCycleCount(Timeline.INDEFINITE);
@@ -76,6 +76,7 @@ public final class HomePage extends TitledPage {
             (part, lines) -> part.visibleProperty().bind(Bindings.isNotEmpty(lines.getChildren())));
     VBox page = new VBox(problems, invitation, active.node(), waitingCard, endedCard);
     page.getChildren().forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+    VBox.setVgrow(invitation, Priority.ALWAYS);
     page.getStyleClass().add("page");
     ScrollPane scroll = new ScrollPane(page);
     scroll.setFitToWidth(true);
@@ -86,6 +87,7 @@ public final class HomePage extends TitledPage {
     ClusterSnapshot snapshot = context.connection().snapshot().get();
     HomeViewModel runs = HomeViewModel.of(snapshot.runs(), snapshot.searches());
     invitation.setCompact(!snapshot.runs().isEmpty());
+    node.setFitToHeight(snapshot.runs().isEmpty());
     active.show(runs.active());
     waitingCard.note().setText(texts.get("home.runs", runs.waiting().size()));
     fill(waiting, runs.waiting().stream().limit(MAX_WAITING).map(this::waitingLine));
@@ -156,11 +158,6 @@ public final class HomePage extends TitledPage {
     line.setId(id);
     ClickableNode.makeClickable(line, title + ", " + state, open);
     return line;
-  }
-
-  @Override
-  public List<Node> actions() {
-    return actions;
   }
 
   @Override

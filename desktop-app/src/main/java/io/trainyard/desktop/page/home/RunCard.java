@@ -3,6 +3,8 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.PointSeries;
+import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
@@ -13,11 +15,13 @@ import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.live.LiveFeeds;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.RemainingTime;
+import io.trainyard.desktop.page.run.RunTelemetry;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Objects;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -35,7 +39,7 @@ final class RunCard extends VBox {
 
   private final PageContext context;
   private final Translations texts;
-  private final LatestRunMetrics metrics = new LatestRunMetrics();
+  private final RunTelemetry metrics = new RunTelemetry();
   private final LiveFeeds.Feed feed;
   private final StatePill state = new StatePill();
   private final Label name = LabelFactory.strong("");
@@ -95,24 +99,25 @@ final class RunCard extends VBox {
   /** Shows the latest metrics. */
   void draw() {
     LocalFormats formats = texts.formats();
-    curve.show(metrics.losses().outline());
+    curve.show(metrics.trainingLoss().outline());
     double done = RunTexts.progress(run);
     meter.show(done);
     // The metrics of a long run need a moment to load.
     RunProgress reported = run.progress();
-    loss.show(formats.loss(firstKnown(metrics.loss(), reported == null ? null : reported.loss())));
-    score.show(new ScoreTexts(texts, run.scoreMetric()).value(metrics.score()));
+    loss.show(
+        formats.loss(latest(metrics.trainingLoss(), reported == null ? null : reported.loss())));
+    score.show(
+        new ScoreTexts(texts, run.scoreMetric()).value(latest(metrics.validationScore(), null)));
     Double reportedSpeed = reported == null ? null : reported.imagesPerSecond();
     double images =
-        run.state() == RunState.RUNNING
-            ? firstKnown(metrics.imagesPerSecond(), reportedSpeed)
-            : Double.NaN;
+        run.state() == RunState.RUNNING ? latest(metrics.throughput(), reportedSpeed) : Double.NaN;
     speed.show(Double.isFinite(images) ? formats.integer(Math.round(images)) : LocalFormats.NONE);
     progress.show(formats.percent(done), caption());
   }
 
-  private static double firstKnown(double measured, @Nullable Double reported) {
-    return Double.isNaN(measured) && reported != null ? reported : measured;
+  private static double latest(PointSeries measured, @Nullable Double reported) {
+    Point last = measured.last();
+    return last != null ? last.value() : Objects.requireNonNullElse(reported, Double.NaN);
   }
 
   private String caption() {
@@ -122,7 +127,7 @@ final class RunCard extends VBox {
     if (RunTexts.isFinishing(run)) {
       return texts.get(RunTexts.growsTrees(run) ? "run.figure.trees" : "home.finishing");
     }
-    return RemainingTime.of(run, metrics.losses())
+    return RemainingTime.of(run, metrics.trainingLoss())
         .map(left -> texts.get("home.left", texts.formats().duration(left)))
         .orElseGet(
             () -> texts.get(run.state() == RunState.RUNNING ? "home.estimating" : "home.starting"));

@@ -20,10 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The model calls of the cluster. They block: use them in background tasks only. Tests override
- * them.
- */
+/** The model calls of the cluster, which block. Tests override them. */
 class ModelApi {
   /** How many classes are returned for each of several pictures. */
   static final int CLASSES_SHOWN = 3;

@@ -22,9 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonType;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
@@ -96,6 +94,7 @@ public final class ModelUseView extends ScrollPane {
     save.show(run);
     size.setText(texts.formats().bytes(Objects.requireNonNull(run.result()).modelBytes()));
     labels.getChildren().clear();
+    ofModel.setDisable(true);
     change(texts.get("models.use.labels"), id -> {});
   }
 
@@ -114,7 +113,6 @@ public final class ModelUseView extends ScrollPane {
   }
 
   private void showModels(List<ModelView> all) {
-
     // The example of a new token asks the first one.
     models =
         all.stream()
@@ -149,11 +147,10 @@ public final class ModelUseView extends ScrollPane {
 
   private void remove() {
     String title = texts.get("models.removeThis", models.isEmpty() ? "" : models.get(0).name());
-    Alert question =
-        ConfirmationDialogs.question(
-            texts, title, texts.get("models.removeHint"), texts.get("models.removeYes"));
-    question.initOwner(getScene().getWindow());
-    Consumer<ButtonType> confirmed = selection.guardAnswer(yes -> change(title, api::remove));
-    question.showAndWait().filter(ConfirmationDialogs::isYes).ifPresent(confirmed);
+    Runnable confirmed = selection.guardAction(() -> change(title, api::remove));
+    if (ConfirmationDialogs.ask(
+        this, texts, title, texts.get("models.removeHint"), texts.get("models.removeYes"))) {
+      confirmed.run();
+    }
   }
 }

@@ -11,11 +11,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The calls for predict tokens. They block: use them in background tasks only. Tests override them.
- */
+/** The calls for predict tokens, which block. Tests override them. */
 class PredictTokenApi {
-
   private final Supplier<TrainyardClient> client;
 
   PredictTokenApi(Supplier<TrainyardClient> client) {

@@ -28,7 +28,6 @@ import java.util.function.Predicate;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
@@ -113,14 +112,9 @@ final class PredictTokensView extends VBox {
   }
 
   private static boolean confirm(Translations texts, Node owner, TokenView token) {
-    Alert question =
-        ConfirmationDialogs.question(
-            texts,
-            texts.get("models.token.revokeThis", token.name()),
-            texts.get("models.token.revokeHint"),
-            texts.get("models.token.revoke"));
-    question.initOwner(owner.getScene().getWindow());
-    return question.showAndWait().filter(ConfirmationDialogs::isYes).isPresent();
+    String title = texts.get("models.token.revokeThis", token.name());
+    String hint = texts.get("models.token.revokeHint");
+    return ConfirmationDialogs.ask(owner, texts, title, hint, texts.get("models.token.revoke"));
   }
 
   private Node form(List<String> labels) {

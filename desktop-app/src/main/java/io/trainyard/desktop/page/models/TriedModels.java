@@ -39,10 +39,6 @@ final class TriedModels implements Questions {
     return models;
   }
 
-  List<String> runIds() {
-    return models.stream().map(PredictionViewModel::runId).toList();
-  }
-
   /** What the models take; empty as long as none of them has said so. */
   ReadOnlyObjectProperty<Optional<ModelDetails>> inputs() {
     return inputs.getReadOnlyProperty();

@@ -30,7 +30,6 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final PageContext context;
   private final Translations texts;
   private final TriedModels tried;
-
   private final FileAnswers fileAnswers;
   private final HBox cards = new HBox(16);
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
@@ -48,7 +47,6 @@ public final class TryPane extends HBox implements AutoCloseable {
   }
 
   TryPane(DatasetChanges changes, ModelApi api) {
-
     super(16);
     this.changes = changes;
     this.context = changes.context();
@@ -66,7 +64,6 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   /** Shows the models of runs, or their newest checkpoints. The same runs keep their answers. */
   public void show(List<RunView> runs) {
-
     tried.show(runs.stream().flatMap(run -> ModelRow.of(run).stream()).toList());
   }
 

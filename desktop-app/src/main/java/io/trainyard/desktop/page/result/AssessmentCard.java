@@ -66,7 +66,6 @@ final class AssessmentCard {
     this.classes = new ClassFiguresView(changes);
     this.mistakes = new ItemBrowser(changes);
     this.columns = new ImportanceView(texts);
-
     this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
     this.confusion = new ConfusionView(changes);
     for (Tab tab : Tab.values()) {

@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
+import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
@@ -12,6 +14,7 @@ import io.trainyard.desktop.theme.ThemePalette;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -31,6 +34,7 @@ final class ConfusionView extends HBox {
   private final ItemBrowser items;
   private String runId = "";
   private String dataset = "";
+  private boolean ofTest;
 
   ConfusionView(DatasetChanges changes) {
     super(24);
@@ -58,8 +62,9 @@ final class ConfusionView extends HBox {
     List<List<Integer>> counts = ofVerdict.orElse(Objects.requireNonNull(run.result()).confusion());
     long counted = counts.stream().flatMap(List::stream).mapToLong(Integer::longValue).sum();
     runId = run.runId();
+    ofTest = ofVerdict.isEmpty();
     dataset = Objects.requireNonNullElse(run.datasetId(), run.dataset());
-    String hint = ofVerdict.isEmpty() ? "run.confusion.ofTest" : "run.confusion.ofVerdict";
+    String hint = ofTest ? "run.confusion.ofTest" : "run.confusion.ofVerdict";
     sentence.setText(
         context.texts().get(hint, counted) + " " + context.texts().get("run.confusion.hint"));
     items.show("", List.of(), ItemFilter.ALL);
@@ -71,9 +76,44 @@ final class ConfusionView extends HBox {
 
   private void showCell(int actual, int predicted, String cell) {
     sentence.setText(cell);
-    items.show(
-        dataset,
-        List.of(),
-        new ItemFilter(matrix.nameOf(actual), null, runId, matrix.nameOf(predicted), null));
+    String run = runId;
+    String id = dataset;
+    String answer = matrix.nameOf(predicted);
+    ItemFilter filter = new ItemFilter(matrix.nameOf(actual), null, run, answer, null);
+    if (ofTest) {
+      items.show(
+          id,
+          List.of(),
+          filter,
+          any ->
+              testItems(
+                  id,
+                  answer,
+                  context
+                      .connection()
+                      .client()
+                      .models()
+                      .testItems(run, actual, predicted)
+                      .positions()));
+    } else {
+      items.show(id, List.of(), filter);
+    }
+  }
+
+  /** Such an old model has stored no answers, so the master has asked it for some. Blocks. */
+  private ItemList testItems(String id, String answer, List<Long> at) {
+    List<ItemSample> found =
+        at.isEmpty()
+            ? List.of()
+            : context.connection().client().datasets().items(id, "test", at).samples();
+    return new ItemList(
+        id,
+        found.size(),
+        IntStream.range(0, found.size())
+            .mapToObj(
+                i ->
+                    new ItemList.Item(
+                        "test", at.get(i), found.get(i), answer, null, false, List.of()))
+            .toList());
   }
 }

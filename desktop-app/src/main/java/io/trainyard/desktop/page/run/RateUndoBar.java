@@ -1,10 +1,16 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.client.compare.EarlyStopping;
+import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.runs.RunCommandExecutor;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -17,14 +23,14 @@ final class RateUndoBar extends HBox {
   private final Translations texts;
   private final Label text = LabelFactory.wrapped("", "muted");
 
-  RateUndoBar(Translations texts, RunViewModel viewModel) {
+  RateUndoBar(Translations texts, RunViewModel viewModel, RunCommandExecutor commands) {
     super(12);
     this.texts = texts;
-    Button undo = Buttons.of(texts.get("run.action.undo"), viewModel::undoRateChange);
+    Button undo =
+        Buttons.of(texts.get("run.action.undo"), () -> undo(viewModel.run().get(), commands));
     undo.setId("undo-rate");
     undo.getStyleClass().add("small");
     undo.setMinWidth(USE_PREF_SIZE);
-    undo.disableProperty().bind(viewModel.requestPending());
     setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
     getChildren().addAll(text, LabelFactory.spacer(), undo);
@@ -42,5 +48,17 @@ final class RateUndoBar extends HBox {
     change.ifPresent(
         one ->
             text.setText(texts.get(key, formats.shortest(one.from()), formats.shortest(one.to()))));
+  }
+
+  /** A run that has diverged goes on from its best network. */
+  private static void undo(@Nullable RunView run, RunCommandExecutor commands) {
+    if (run != null && RateChange.hasDiverged(run)) {
+      int left =
+          EarlyStopping.plannedEpochs(run) - Objects.requireNonNull(run.checkpoint()).epoch();
+      commands.proceed(List.of(run), new ContinueRequest(Math.max(1, left)));
+    } else if (run != null) {
+      RateChange.undoable(run)
+          .ifPresent(change -> commands.steer(run, new SteerRequest(change.from(), null)));
+    }
   }
 }

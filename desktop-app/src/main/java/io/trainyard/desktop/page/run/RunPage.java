@@ -13,9 +13,9 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.RunItemsView;
 import io.trainyard.desktop.page.runs.RunCommand;
 import io.trainyard.desktop.page.runs.RunCommandExecutor;
@@ -25,7 +25,6 @@ import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -55,7 +53,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The page of one run: its result, key figures, live charts, log, configuration and actions. */
-public final class RunPage implements Page {
+public final class RunPage extends TitledPage {
   private static final Duration REFRESH_INTERVAL = Duration.millis(250);
 
   private final PageContext context;
@@ -79,7 +77,7 @@ public final class RunPage implements Page {
   private final VBox page = new VBox();
   private final Map<RunCommand, Button> buttons = new EnumMap<>(RunCommand.class);
   private final Button more = new Button();
-  private final List<Node> actions = new ArrayList<>();
+
   private final Timeline refreshTimer =
       new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
 
@@ -97,7 +95,7 @@ public final class RunPage implements Page {
       PageContext context,
       Consumer<String> browser,
       BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
-
+    super(PageName.MODELS, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new RunViewModel(context);
@@ -143,7 +141,7 @@ public final class RunPage implements Page {
     failure.managedProperty().bind(failure.visibleProperty());
     failure.setVisible(false);
     VBox.setVgrow(views, Priority.ALWAYS);
-    page.getChildren().addAll(new RateUndoBar(texts, viewModel), views);
+    page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), views);
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
@@ -169,8 +167,8 @@ public final class RunPage implements Page {
     more.setTooltip(new Tooltip(texts.get("run.more")));
     more.setId("run-more");
     more.setOnAction(event -> new ContextMenu(moreItems()).show(more, Side.BOTTOM, 0, 4));
-    actions.addAll(buttons.values());
-    actions.add(more);
+    setBar(
+        List.of(pill.node()), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
     showActions();
   }
 
@@ -207,6 +205,7 @@ public final class RunPage implements Page {
   }
 
   private void bind() {
+    viewModel.title().addListener((property, before, now) -> setTitle(now));
     viewModel.run().addListener((property, before, now) -> runChanged(before, now));
     viewModel.telemetry().addListener((property, before, now) -> log.show(now.logBook()));
 
@@ -300,26 +299,6 @@ public final class RunPage implements Page {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds.get(0));
     }
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.MODELS;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return viewModel.title();
-  }
-
-  @Override
-  public List<Node> titleExtras() {
-    return List.of(pill.node());
-  }
-
-  @Override
-  public List<Node> actions() {
-    return actions;
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.client.RunsClient;
-import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
@@ -16,12 +12,7 @@ import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -29,7 +20,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
 import org.jspecify.annotations.Nullable;
 
-/** State and actions of the page of one run. Use it on the JavaFX thread. */
+/** The state of the page of one run. Use it on the JavaFX thread. */
 public final class RunViewModel implements AutoCloseable {
   private final PageContext context;
   private final RunChartFlags chartFlags;
@@ -40,7 +31,6 @@ public final class RunViewModel implements AutoCloseable {
       new ReadOnlyObjectWrapper<>(List.of());
 
   private final ReadOnlyStringWrapper title = new ReadOnlyStringWrapper("");
-  private final ReadOnlyBooleanWrapper requestPending = new ReadOnlyBooleanWrapper(false);
   private final Map<Long, Instant> checkpoints = new TreeMap<>();
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged(now);
@@ -53,7 +43,6 @@ public final class RunViewModel implements AutoCloseable {
   public RunViewModel(PageContext context) {
     this.context = context;
     this.chartFlags = new RunChartFlags(context.texts());
-    title.set(context.texts().get("run.title"));
     context.connection().snapshot().addListener(clusterListener);
   }
 
@@ -73,11 +62,6 @@ public final class RunViewModel implements AutoCloseable {
 
   public ReadOnlyStringProperty title() {
     return title.getReadOnlyProperty();
-  }
-
-  /** Whether an action is in progress. */
-  public ReadOnlyBooleanProperty requestPending() {
-    return requestPending.getReadOnlyProperty();
   }
 
   /** Switches to another run. */
@@ -139,7 +123,7 @@ public final class RunViewModel implements AutoCloseable {
     RunView from = summary;
     context.start(
         selection.guard(
-            BackgroundTask.unlisted(id, progress -> runs().find(id))
+            BackgroundTask.unlisted(id, progress -> context.connection().client().runs().find(id))
                 .onSuccess(
                     loaded -> {
                       loading = false;
@@ -157,7 +141,7 @@ public final class RunViewModel implements AutoCloseable {
   private void loadFailed(@Nullable RunView from, Exception failure) {
     summary = null;
     if (from == null) {
-      context.notifications().failed(text("run.loadFailed"), failure);
+      context.notifications().failed(context.texts().get("run.loadFailed"), failure);
     }
   }
 
@@ -178,58 +162,6 @@ public final class RunViewModel implements AutoCloseable {
     title.set(RunTexts.name(next));
     flags.set(chartFlags.of(next, checkpoints));
     run.set(next);
-  }
-
-  void steer(SteerRequest request) {
-    send(
-        "run.action.steer", (runs, id) -> runs.steer(id, request), context.connection()::updateRun);
-  }
-
-  /** Sets the learning rate back. A run that has diverged goes on from its best network. */
-  public void undoRateChange() {
-    RunView now = run.get();
-    if (now != null && RateChange.hasDiverged(now)) {
-      int left =
-          EarlyStopping.plannedEpochs(now) - Objects.requireNonNull(now.checkpoint()).epoch();
-      continueRun(new ContinueRequest(Math.max(1, left)));
-    } else if (now != null) {
-      RateChange.undoable(now).ifPresent(change -> steer(new SteerRequest(change.from(), null)));
-    }
-  }
-
-  private void continueRun(ContinueRequest request) {
-    send(
-        "runs.command.continue",
-        (runs, id) -> runs.proceed(id, request),
-        created -> {
-          context.connection().updateRun(created);
-          context.navigation().openRun(created.runId());
-        });
-  }
-
-  private void send(
-      String key, BiFunction<RunsClient, String, RunView> call, Consumer<RunView> answer) {
-    String id = runId;
-    if (id == null) {
-      return;
-    }
-    requestPending.set(true);
-    context
-        .run(title(key), progress -> call.apply(runs(), id), answer)
-        .onEnd(() -> requestPending.set(false));
-  }
-
-  private String title(String key) {
-    RunView shown = run.get();
-    return shown == null ? text(key) : new RunTexts(context.texts()).request(text(key), shown);
-  }
-
-  private RunsClient runs() {
-    return context.connection().client().runs();
-  }
-
-  private String text(String key, Object... given) {
-    return context.texts().get(key, given);
   }
 
   @Override

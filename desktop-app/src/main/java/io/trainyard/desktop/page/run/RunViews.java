@@ -68,7 +68,6 @@ final class RunViews extends VBox implements AutoCloseable {
                 openTry();
               }
             });
-
     tabs.getStyleClass().add("view-tabs");
     views.setMinSize(0, 0);
     views.setAlignment(Pos.TOP_LEFT);

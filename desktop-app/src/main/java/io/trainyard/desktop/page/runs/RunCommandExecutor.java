@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.page.PageContext;
@@ -13,7 +14,9 @@ import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,7 @@ public final class RunCommandExecutor {
   private final Translations texts;
   private final RunDialogs dialogs;
   private final RunImportExport files;
+  private final Set<List<Object>> pending = new HashSet<>();
 
   public RunCommandExecutor(PageContext context) {
     this.context = context;
@@ -57,12 +61,12 @@ public final class RunCommandExecutor {
               () -> callForEach(command, runs, (client, id) -> client.cancel(id)));
       case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);
       case STEER -> dialogs.steer(over, first, request -> steer(first, request));
-      case CONTINUE ->
-          dialogs.continueRun(
+      case CONTINUE -> dialogs.continueRun(over, first, request -> proceed(runs, request));
+      case EDIT ->
+          dialogs.edit(
               over,
               first,
-              request -> callForEach(command, runs, (client, id) -> client.proceed(id, request)));
-      case EDIT -> dialogs.edit(over, first, request -> annotate(command, runs, request));
+              request -> callForEach(command, runs, (client, id) -> client.annotate(id, request)));
       case ARCHIVE -> archive(runs, true);
       case UNARCHIVE -> archive(runs, false);
       case EXPORT ->
@@ -74,6 +78,10 @@ public final class RunCommandExecutor {
     }
   }
 
+  public void proceed(List<RunView> runs, ContinueRequest request) {
+    callForEach(RunCommand.CONTINUE, runs, (client, id) -> client.proceed(id, request));
+  }
+
   private interface RunCall {
     RunView send(RunsClient client, String runId);
   }
@@ -83,6 +91,11 @@ public final class RunCommandExecutor {
   }
 
   private void run(RunCommand command, List<RunView> runs, RunCall call, Runnable then) {
+    List<Object> key = List.of(command, runs.stream().map(RunView::runId).toList());
+    // A double click must not start two runs.
+    if ((command == RunCommand.RETRY || command == RunCommand.CONTINUE) && !pending.add(key)) {
+      return;
+    }
     AtomicInteger done = new AtomicInteger();
     BlockingWork<List<RunView>> work =
         progress -> {
@@ -95,18 +108,20 @@ public final class RunCommandExecutor {
           }
           return answers;
         };
-    context.start(
-        BackgroundTask.of(texts.get(command.key()), work)
-            .onSuccess(
-                (List<RunView> answers) -> {
-                  answers.forEach(context.connection()::updateRun);
-                  if (answers.size() == 1
-                      && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
-                    context.navigation().openRun(answers.get(0).runId());
-                  }
-                  then.run();
-                })
-            .onFailure(failure -> failed(command, runs.get(done.get()), failure)));
+    context
+        .start(
+            BackgroundTask.of(texts.get(command.key()), work)
+                .onSuccess(
+                    (List<RunView> answers) -> {
+                      answers.forEach(context.connection()::updateRun);
+                      if (answers.size() == 1
+                          && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
+                        context.navigation().openRun(answers.get(0).runId());
+                      }
+                      then.run();
+                    })
+                .onFailure(failure -> failed(command, runs.get(done.get()), failure)))
+        .onEnd(() -> pending.remove(key));
   }
 
   /** The dialog has closed, and the user may be on another page. */
@@ -115,12 +130,8 @@ public final class RunCommandExecutor {
     context.notifications().failed(request, failure);
   }
 
-  private void steer(RunView run, SteerRequest request) {
+  public void steer(RunView run, SteerRequest request) {
     callForEach(RunCommand.STEER, List.of(run), (client, id) -> client.steer(id, request));
-  }
-
-  private void annotate(RunCommand command, List<RunView> runs, AnnotateRequest request) {
-    callForEach(command, runs, (client, id) -> client.annotate(id, request));
   }
 
   private void archive(List<RunView> runs, boolean away) {

@@ -64,7 +64,7 @@ final class RunCommandMenu {
   }
 
   private static boolean haveSearch(List<RunRow> targets) {
-    return targets.stream().anyMatch(row -> row.entry().get().isSearch());
+    return targets.stream().anyMatch(row -> row.entry().get().searchId().isPresent());
   }
 
   /** The rows to which the command applies; none for several rows if it needs exactly one. */

@@ -48,15 +48,13 @@ final class RunDialogs {
     Dialog<ButtonType> dialog = dialog(over, title, yes.replace("…", ""));
     ConfirmationDialogs.preferNo(dialog);
     dialog.getDialogPane().setContent(LabelFactory.wrapped(text, "muted"));
-    dialog.setResultConverter(button -> button);
-    dialog.resultProperty().addListener((o, before, now) -> onYes(now, action));
-    dialog.show();
+    show(dialog, action);
   }
 
-  private static void onYes(@Nullable ButtonType chosen, Runnable action) {
-    if (chosen != null && chosen.getButtonData() == ButtonData.OK_DONE) {
-      action.run();
-    }
+  private static void show(Dialog<ButtonType> dialog, Runnable onYes) {
+    Node yes = dialog.getDialogPane().lookupButton(dialog.getDialogPane().getButtonTypes().get(0));
+    yes.addEventHandler(ActionEvent.ACTION, event -> onYes.run());
+    dialog.show();
   }
 
   /** Asks whether to include the datasets. */
@@ -72,11 +70,7 @@ final class RunDialogs {
                 LabelFactory.wrapped(texts.get("runs.exportText"), "muted"),
                 ForecastNotices.historyWarning(texts, forecasts),
                 withDatasets));
-    dialog.setResultConverter(button -> button);
-    dialog
-        .resultProperty()
-        .addListener((o, before, now) -> onYes(now, () -> then.accept(withDatasets.isSelected())));
-    dialog.show();
+    show(dialog, () -> then.accept(withDatasets.isSelected()));
   }
 
   /** Asks for a new learning rate, a new number of epochs, or both. */
@@ -85,9 +79,9 @@ final class RunDialogs {
     VBox fields =
         new VBox(
             6,
-            LabelFactory.of(texts.get("training.rate"), "field-label"),
+            label("training.rate"),
             steering.rate(),
-            LabelFactory.of(texts.get("runs.epochsInAll"), "field-label"),
+            label("runs.epochsInAll"),
             steering.epochs(),
             steering.hint(),
             steering.anyway());
@@ -100,12 +94,7 @@ final class RunDialogs {
   /** Asks for the number of additional epochs and, if there is a choice, where to start. */
   void continueRun(@Nullable Window over, RunView run, Consumer<ContinueRequest> then) {
     ContinueFields input = new ContinueFields(texts, run, run.hyperparameters().epochs());
-    VBox fields =
-        new VBox(
-            6,
-            LabelFactory.of(texts.get("runs.moreEpochs"), "field-label"),
-            input.epochs(),
-            input.fromBest());
+
     Label wrong = LabelFactory.wrapped("", "field-hint", "wrong");
     wrong
         .textProperty()
@@ -114,7 +103,7 @@ final class RunDialogs {
                 .epochs()
                 .textProperty()
                 .map(typed -> input.fault().map(fault -> fault.text(texts)).orElse("")));
-    fields.getChildren().add(2, wrong);
+    VBox fields = new VBox(6, label("runs.moreEpochs"), input.epochs(), wrong, input.fromBest());
     String title = texts.get("runs.continueTitle", RunTexts.name(run));
     showForm(over, title, fields, input::request, then)
         .disableProperty()
@@ -131,11 +120,11 @@ final class RunDialogs {
     VBox fields =
         new VBox(
             6,
-            LabelFactory.of(texts.get("training.name"), "field-label"),
+            label("training.name"),
             name,
-            LabelFactory.of(texts.get("training.tags"), "field-label"),
+            label("training.tags"),
             tags,
-            LabelFactory.of(texts.get("runs.notes"), "field-label"),
+            label("runs.notes"),
             notes);
     showForm(
         over,
@@ -145,6 +134,10 @@ final class RunDialogs {
             new AnnotateRequest(
                 name.getText().strip(), tagList(tags.getText()), notes.getText(), null),
         then);
+  }
+
+  private Label label(String key) {
+    return LabelFactory.of(texts.get(key), "field-label");
   }
 
   private static List<String> tagList(String text) {

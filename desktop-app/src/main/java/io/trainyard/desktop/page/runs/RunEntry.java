@@ -52,10 +52,6 @@ public record RunEntry(RunView run, @Nullable RunGroup group) {
     return group == null ? Optional.empty() : group.searchId();
   }
 
-  boolean isSearch() {
-    return searchId().isPresent();
-  }
-
   /** Whether the run has ended, or all runs of the group and the search itself. */
   public boolean hasEnded() {
     SearchView search = group == null ? null : group.search();

@@ -72,7 +72,6 @@ public final class RunsPage extends TitledPage {
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
   private final ToggleButton tools = new ToggleButton();
-  private final List<Node> starts;
   private final Map<String, List<String>> labels = new HashMap<>();
   private final TableWithCharts content;
   private final VBox node = new VBox();
@@ -130,13 +129,14 @@ public final class RunsPage extends TitledPage {
             Buttons.of(Material2OutlinedMZ.SHOW_CHART, texts.get("runs.compare"), this::compare));
     this.uncheckButton =
         Buttons.icon(Material2AL.CLOSE, texts.get("runs.unchoose"), () -> rows.checkAll(false));
-    this.starts =
+    setBar(
+        List.of(count, checkedCount, uncheckButton),
         List.of(
             Buttons.of(
                 Material2OutlinedMZ.TUNE,
                 texts.get("search.new"),
                 () -> context.navigation().open(PageName.SEARCH)),
-            Buttons.newTraining(context));
+            Buttons.newTraining(context)));
     build();
     bind();
     filters.show(tablePreferences.restore());
@@ -328,16 +328,6 @@ public final class RunsPage extends TitledPage {
             .onFailure(
                 failure ->
                     LOG.atDebug().setCause(failure).log("The labels of the models are not shown")));
-  }
-
-  @Override
-  public List<Node> actions() {
-    return starts;
-  }
-
-  @Override
-  public List<Node> titleExtras() {
-    return List.of(count, checkedCount, uncheckButton);
   }
 
   @Override

@@ -8,12 +8,8 @@ import io.trainyard.desktop.choice.ModelOptions;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The search calls of the cluster. They block: use them in background tasks only. Tests override
- * them.
- */
+/** The search calls of the cluster, which block. Tests override them. */
 class SearchApi {
-
   private final Supplier<TrainyardClient> client;
 
   SearchApi(Supplier<TrainyardClient> client) {

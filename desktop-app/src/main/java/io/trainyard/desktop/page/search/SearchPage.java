@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.Node;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -32,17 +31,14 @@ public final class SearchPage extends TitledPage {
   private final Translations texts;
   private final SearchTexts searchTexts;
   private final SearchViewModel viewModel;
-
   private final NewSearchForm form;
   private final SearchDetailsView details;
   private final StatePill state = new StatePill();
   private final Label problem = LabelFactory.wrapped("", "warning-text");
-
   private final Button pause;
   private final Button resume;
   private final Button cancel;
   private final Button remove;
-
   private final VBox node = new VBox(problem);
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged();
@@ -58,10 +54,8 @@ public final class SearchPage extends TitledPage {
     this.texts = context.texts();
     this.searchTexts = new SearchTexts(texts);
     this.viewModel = new SearchViewModel(api, context.tasks(), context.notifications()::failed);
-
     this.form = new NewSearchForm(context, api, viewModel::open);
     this.details = new SearchDetailsView(context);
-
     this.pause = command("pause", () -> viewModel.pause(texts.get("search.pause")));
     this.resume = command("resume", () -> viewModel.resume(texts.get("search.resume")));
     this.cancel = command("cancel", () -> confirm("search.cancel", viewModel::cancel));
@@ -69,7 +63,6 @@ public final class SearchPage extends TitledPage {
         command(
             "remove",
             () -> confirm("search.remove", action -> viewModel.remove(action, this::showList)));
-
     build();
     bind();
   }
@@ -81,7 +74,7 @@ public final class SearchPage extends TitledPage {
   }
 
   private void build() {
-
+    setBar(List.of(state), List.of(remove, cancel, pause, resume));
     problem.getStyleClass().add("search-problem");
     node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/search/search.css"));
@@ -163,15 +156,11 @@ public final class SearchPage extends TitledPage {
    */
   private void confirm(String key, Consumer<String> command) {
     String action = texts.get(key);
-    Alert question =
-        ConfirmationDialogs.question(
-            texts, texts.get(key + ".title", title().getValue()), texts.get(key + ".text"), action);
-    question.initOwner(node.getScene().getWindow());
+    String title = texts.get(key + ".title", title().getValue());
     Consumer<String> confirmed = viewModel.selection().guardAnswer(command);
-    question
-        .showAndWait()
-        .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> confirmed.accept(action));
+    if (ConfirmationDialogs.ask(node, texts, title, texts.get(key + ".text"), action)) {
+      confirmed.accept(action);
+    }
   }
 
   /** Called about once a second. */
@@ -184,16 +173,6 @@ public final class SearchPage extends TitledPage {
     if (updates++ % UPDATES_PER_REFRESH == 0) {
       viewModel.refresh();
     }
-  }
-
-  @Override
-  public List<Node> titleExtras() {
-    return List.of(state);
-  }
-
-  @Override
-  public List<Node> actions() {
-    return List.of(remove, cancel, pause, resume);
   }
 
   @Override

@@ -18,13 +18,11 @@ final class SearchViewModel {
   private final SearchApi api;
   private final TaskRunner tasks;
   private final BiConsumer<String, Exception> failureListener;
-
   private final ReadOnlyObjectWrapper<@Nullable SearchView> opened = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<@Nullable String> refreshError =
       new ReadOnlyObjectWrapper<>();
 
   private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
-
   private final Selection selection = new Selection();
   private @Nullable CoalescingRequest<SearchView> openedRequest;
 
@@ -65,10 +63,6 @@ final class SearchViewModel {
     }
   }
 
-  private void refreshFailed(Exception failure) {
-    refreshError.set(String.valueOf(failure.getMessage()));
-  }
-
   /** Opens a search and loads its trials. */
   void open(SearchView search) {
     String id = search.searchId();
@@ -80,7 +74,7 @@ final class SearchViewModel {
             selection.guard(
                 BackgroundTask.unlisted("", progress -> api.find(id))
                     .onSuccess(this::openedLoaded)
-                    .onFailure(this::refreshFailed)));
+                    .onFailure(failure -> refreshError.set(String.valueOf(failure.getMessage())))));
     refresh();
   }
 

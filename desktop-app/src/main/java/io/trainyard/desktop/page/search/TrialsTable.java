@@ -15,7 +15,11 @@ import javafx.collections.transformation.SortedList;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableColumn.SortType;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 
 /** The trials of one search with their settings and results, the best first. */
 final class TrialsTable {
@@ -44,7 +48,27 @@ final class TrialsTable {
     table.setId("trials-table");
     table.setAccessibleText(texts.get("search.trials"));
     table.setPlaceholder(placeholder);
-    RowOpening.enable(table, trial -> open.accept(trial.runId()));
+    table.setRowFactory(view -> row(open));
+    table.addEventHandler(
+        KeyEvent.KEY_PRESSED,
+        event -> {
+          Row<TrialView> selected = table.getSelectionModel().getSelectedItem();
+          if (event.getCode() == KeyCode.ENTER && selected != null) {
+            event.consume();
+            open.accept(selected.get().runId());
+          }
+        });
+  }
+
+  private static TableRow<Row<TrialView>> row(Consumer<String> open) {
+    TableRow<Row<TrialView>> row = new TableRow<>();
+    row.setOnMouseClicked(
+        event -> {
+          if (event.getButton() == MouseButton.PRIMARY && !row.isEmpty()) {
+            open.accept(row.getItem().get().runId());
+          }
+        });
+    return row;
   }
 
   TableView<Row<TrialView>> node() {

@@ -12,7 +12,6 @@ import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -136,12 +135,8 @@ final class LocalClusterButtons {
 
   private void stop() {
     String title = texts.get("services.stop");
-    Alert question =
-        ConfirmationDialogs.question(texts, title, texts.get("services.stopSure"), title);
-    question.initOwner(stop.getScene().getWindow());
-    question
-        .showAndWait()
-        .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> runTask(title, localCluster::stop));
+    if (ConfirmationDialogs.ask(stop, texts, title, texts.get("services.stopSure"), title)) {
+      runTask(title, localCluster::stop);
+    }
   }
 }

@@ -8,7 +8,6 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.SystemRequirements;
-import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -56,13 +55,9 @@ final class ModeCard {
   }
 
   private void confirm(String title, StartIntent intent) {
-    Alert question =
-        ConfirmationDialogs.question(
-            texts, title, texts.get("services.switchSure"), texts.get("services.switch"));
-    question.initOwner(card.getScene().getWindow());
-    question
-        .showAndWait()
-        .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> context.navigation().startLocal(intent));
+    String text = texts.get("services.switchSure");
+    if (ConfirmationDialogs.ask(card, texts, title, text, texts.get("services.switch"))) {
+      context.navigation().startLocal(intent);
+    }
   }
 }

@@ -108,6 +108,7 @@ public final class ServicesPage extends TitledPage {
     node.setFitToWidth(true);
     node.setFitToHeight(true);
     buttons = new LocalClusterButtons(context, localCluster, this::loadLocalStatus);
+    setBar(List.of(), Stream.concat(Stream.of(logs), buttons.nodes().stream()).toList());
     links = new MonitoringLinks(texts, browser);
     log = LogCard.ofCluster(texts, context.tasks());
     log.card().getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
@@ -298,13 +299,6 @@ public final class ServicesPage extends TitledPage {
                   refresh();
                 })
             .onFailure(failure -> status = null));
-  }
-
-  @Override
-  public List<Node> actions() {
-    List<Node> all = new ArrayList<>(List.of(logs));
-    all.addAll(buttons.nodes());
-    return all;
   }
 
   @Override

@@ -224,7 +224,6 @@ record ServicesViewModel(
   }
 
   private ServiceSummary worker(WorkerView worker) {
-
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
     List<String> facts = new ArrayList<>();
     StatusTone tone = StatusTone.of(activity.state());

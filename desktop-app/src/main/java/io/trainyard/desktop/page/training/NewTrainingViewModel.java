@@ -193,7 +193,6 @@ final class NewTrainingViewModel {
    * @param datasetName the name by which the form lists the run's dataset
    */
   void fillFrom(RunView run, String datasetName) {
-
     parent = run;
     modelChosen = true;
 
@@ -213,7 +212,6 @@ final class NewTrainingViewModel {
 
   /** The next training is not a clone and starts with the defaults. */
   void forgetParent() {
-
     if (parent != null) {
       parent = null;
       resetSettings();

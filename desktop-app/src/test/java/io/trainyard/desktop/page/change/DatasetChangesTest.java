@@ -133,7 +133,10 @@ class DatasetChangesTest {
   @Test
   void rowsOfATableThatWasEditedMeanwhileAreNotSent() throws Exception {
     Path table = Files.writeString(folder.resolve("new.csv"), "a\n1\n");
-    own.act(() -> own.changes.decide(Decision.label(Subject.within(table, "1", 5), "b")));
+    own.act(
+        () ->
+            own.changes.change(
+                draft -> draft.with(List.of(Decision.label(Subject.within(table, "1", 5), "b")))));
 
     own.act(() -> ((Button) own.page.lookup("#train-again")).fire());
 

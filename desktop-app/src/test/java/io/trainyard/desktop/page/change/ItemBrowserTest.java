@@ -196,4 +196,76 @@ class ItemBrowserTest {
     assertThat(tags.changedAlike("c", "a", "a|b")).isEqualTo("c|b");
     assertThat(tags.changedAlike("b|c", "a|b", "a")).isEqualTo("c");
   }
+
+  @Test
+  void tryingAgainKeepsThePlaceAndTheSelection() throws Exception {
+    down = true;
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.END, false);
+    down = false;
+
+    act(
+        () ->
+            browser.getChildren().stream()
+                .filter(Button.class::isInstance)
+                .forEach(one -> ((Button) one).fire()));
+
+    assertThat(own.texts()).contains("99999.png").doesNotContain("It broke.");
+  }
+
+  @Test
+  void keepingLabelsInBulkKeepsCorrections() throws Exception {
+    press(KeyCode.RIGHT, false);
+    press(KeyCode.ENTER, false);
+    press(KeyCode.HOME, true);
+
+    press(KeyCode.K, false);
+
+    assertThat(decisions().values())
+        .extracting(Decision::action)
+        .containsExactly(Decision.Action.LABEL, Decision.Action.CONFIRM);
+  }
+
+  @Test
+  void showsTheItemsOfADeletedModelWithoutAnswers() throws Exception {
+    own.master.onQuery(
+        ITEMS,
+        query ->
+            query.contains("model=")
+                ? Problem.of(ErrorCode.MODEL_NOT_FOUND, "Gone.")
+                : page(query));
+
+    act(() -> browser.show("id", List.of("a", "b"), ANSWERED));
+
+    assertThat(own.texts()).contains("0.png").doesNotContain("Gone.");
+  }
+
+  @Test
+  void rowsHaveAColumnForAnswersThatComeLater() throws Exception {
+    ItemSample row =
+        new ItemSample(
+            "0", null, null, null, null, null, Map.of("died", "0", "kids", "0", "note", ""));
+    own.master.onQuery(
+        ITEMS,
+        query ->
+            new ItemList(
+                "id",
+                1,
+                List.of(new ItemList.Item("training", 0, row, null, null, false, List.of()))));
+
+    act(() -> browser.show("id", List.of("0", "1"), ANSWERED));
+
+    assertThat(own.texts()).contains("Answer", "kids", "note");
+  }
+
+  @Test
+  void forgetsPagesThatWereLeftLongAgo() throws Exception {
+    ItemGrid grid = (ItemGrid) browser.lookup(".item-grid");
+    for (int page = 1; page <= 15; page++) {
+      int index = page * 100;
+      act(() -> grid.moveTo(index, false));
+    }
+
+    act(() -> assertThat(grid.source().at(100)).isEmpty());
+  }
 }

@@ -118,7 +118,7 @@ class TriedModelsTest {
     held.doAll();
     assertThat(tried.inputs().get().map(ModelDetails::items))
         .containsInstanceOf(PictureItems.class);
-    assertThat(tried.runIds()).doesNotContain("ship");
+    assertThat(tried.models()).extracting(PredictionViewModel::runId).doesNotContain("ship");
 
     finished("digits", "ship");
     held.doAll();
@@ -126,7 +126,7 @@ class TriedModelsTest {
     held.doAll();
 
     assertThat(tried.inputs().get().map(ModelDetails::items)).containsInstanceOf(TableItems.class);
-    assertThat(tried.runIds()).doesNotContain("digits");
+    assertThat(tried.models()).extracting(PredictionViewModel::runId).doesNotContain("digits");
     assertThat(api.requests).contains("predict ship {age=22}");
   }
 

@@ -153,15 +153,15 @@ class RunPageTest {
   }
 
   @Test
-  void retriesAFailedRunAndOpensTheNewOne() throws Exception {
+  void retriesAFailedRunOnceAndOpensTheNewOne() throws Exception {
     master.on("/api/v1/runs/broken/retry", ExampleRun.run(RunState.QUEUED));
     showFailedRun();
 
     assertThat(onWindow(() -> retry().isVisible())).isTrue();
-    WaitForAsyncUtils.asyncFx(() -> retry().fire()).get();
+    WaitForAsyncUtils.asyncFx(() -> List.of(retry(), retry()).forEach(Button::fire)).get();
 
     await().atMost(LIMIT).until(() -> opened.contains(ExampleRun.ID));
-    assertThat(master.requests()).contains("POST /api/v1/runs/broken/retry");
+    assertThat(master.requests()).containsOnlyOnce("POST /api/v1/runs/broken/retry");
   }
 
   private Button retry() {

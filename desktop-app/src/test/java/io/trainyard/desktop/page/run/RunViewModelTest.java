@@ -2,11 +2,8 @@ package io.trainyard.desktop.page.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import java.nio.file.Path;
@@ -57,32 +54,5 @@ class RunViewModelTest {
     window.tasks().doAll();
 
     assertThat(window.failures()).isEmpty();
-  }
-
-  @Test
-  void namesTheRunOfAFailedRequestAlsoAfterThePageHasChanged() {
-    RunView running = SampleRuns.run("a", RunState.RUNNING, run -> run.put("name", "digits"));
-    master.on("/api/v1/runs/a", running);
-    master.on(
-        "/api/v1/runs/a/steer", Problem.of(ErrorCode.INVALID_HYPERPARAMETER, "It is in epoch 2."));
-    viewModel.show("a");
-    window.tasks().doAll();
-
-    viewModel.steer(new SteerRequest(null, 1));
-    viewModel.show("b");
-    window.tasks().doAll();
-
-    assertThat(window.failures()).contains("Adjust (digits)");
-  }
-
-  @Test
-  void allowsANewActionAfterACancelledOne() {
-    viewModel.show("a");
-    viewModel.steer(new SteerRequest(0.1, null));
-    assertThat(viewModel.requestPending().get()).isTrue();
-
-    window.tasks().tasks().listed().get(0).cancel();
-
-    assertThat(viewModel.requestPending().get()).isFalse();
   }
 }

@@ -17,9 +17,6 @@ public final class RunNames {
 
   private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( \\d+)?");
 
-  /** The control center of 0.3.0 wrote it instead of the model type. */
-  private static final String OLD_ENDING = "-model";
-
   private RunNames() {}
 
   /** The next name for a search, such as {@code titanic-search-2}; its trials add their numbers. */
@@ -51,9 +48,7 @@ public final class RunNames {
   /** Whether {@link #next} may have made this name for a run of this type. */
   public static boolean isGenerated(String name, ModelType model) {
     Matcher numbered = NUMBERED.matcher(name);
-    return isOfSearch(name)
-        || (numbered.matches()
-            && Stream.of(ending(model), OLD_ENDING).anyMatch(numbered.group(1)::endsWith));
+    return isOfSearch(name) || (numbered.matches() && numbered.group(1).endsWith(ending(model)));
   }
 
   private static String ending(ModelType model) {

@@ -23,7 +23,7 @@ public record ItemRoutes(Datasets datasets, Assessments assessments) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
-        Route.DATASET_ITEMS, executors.shortCalls(), Set.of(), 0, TIMEOUT, this::items);
+        Route.DATASET_ITEMS, executors.histories(), Set.of(), 0, TIMEOUT, this::items);
   }
 
   private ItemList items(RouteRequest request) throws IOException {

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.home;
+package io.trainyard.desktop.page.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -8,11 +8,12 @@ import io.trainyard.contract.telemetry.Metric;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class LatestRunMetricsTest {
-  private final LatestRunMetrics metrics = new LatestRunMetrics();
+class LossOutlineTest {
+  private final RunTelemetry metrics = new RunTelemetry();
 
   @Test
   void showsALongRunWithFewValuesAtEqualDistances() {
@@ -24,13 +25,13 @@ class LatestRunMetricsTest {
       add(1, iteration, 1.0 * iteration);
     }
 
-    double[] losses = metrics.losses().outline();
+    double[] losses = metrics.trainingLoss().outline();
 
     assertThat(losses).hasSize(120);
     for (int i = 0; i < losses.length; i++) {
       assertThat(losses[i] / 1_000_000).isCloseTo(i / 119.0, within(1 / 240.0));
     }
-    assertThat(metrics.loss()).isEqualTo(1_000_000);
+    assertThat(Objects.requireNonNull(metrics.trainingLoss().last()).value()).isEqualTo(1_000_000);
   }
 
   @Test
@@ -40,7 +41,7 @@ class LatestRunMetricsTest {
       add(1, iteration, -Math.log(1 - random.nextDouble()));
     }
 
-    double[] losses = metrics.losses().outline();
+    double[] losses = metrics.trainingLoss().outline();
 
     double older = Arrays.stream(losses, 0, 60).average().orElseThrow();
     double newer = Arrays.stream(losses, 60, losses.length).average().orElseThrow();
@@ -55,11 +56,11 @@ class LatestRunMetricsTest {
     add(1, 30, Double.NaN);
     add(1, 40, 1);
 
-    assertThat(metrics.losses().outline())
+    assertThat(metrics.trainingLoss().outline())
         .startsWith(3)
-        .endsWith(metrics.loss())
+        .endsWith(Objects.requireNonNull(metrics.trainingLoss().last()).value())
         .doesNotContain(Double.NaN);
-    assertThat(metrics.loss()).isEqualTo(1);
+    assertThat(Objects.requireNonNull(metrics.trainingLoss().last()).value()).isEqualTo(1);
   }
 
   @Test
@@ -68,10 +69,10 @@ class LatestRunMetricsTest {
     add(1, 20, 9);
     add(2, 20, 2);
 
-    assertThat(metrics.losses().outline()).startsWith(3).endsWith(2);
+    assertThat(metrics.trainingLoss().outline()).startsWith(3).endsWith(2);
     metrics.reset();
-    assertThat(metrics.losses().outline()).isEmpty();
-    assertThat(metrics.loss()).isNaN();
+    assertThat(metrics.trainingLoss().outline()).isEmpty();
+    assertThat(metrics.trainingLoss().last()).isNull();
   }
 
   private void add(int attempt, long iteration, double loss) {
