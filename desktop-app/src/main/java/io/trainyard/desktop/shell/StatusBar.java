@@ -49,7 +49,6 @@ final class StatusBar implements AutoCloseable {
   private void refresh() {
     boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
     ClusterView view = current ? context.connection().snapshot().get().cluster() : null;
-
     counts.setText(view == null ? "" : texts.get("shell.counts", view.running(), view.queued()));
   }
 

@@ -220,7 +220,6 @@ public final class RunPage extends TitledPage {
     showActions();
     if (now == null) {
       chartSettings.zoom().set(null);
-
       preparation.setVisible(false);
       items.setVisible(false);
       return;

@@ -76,7 +76,6 @@ public final class RunViewModel implements AutoCloseable {
     loading = false;
     checkpoints.clear();
     run.set(null);
-
     title.set(
         context
             .connection()

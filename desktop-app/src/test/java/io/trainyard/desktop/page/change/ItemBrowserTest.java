@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import javafx.scene.control.Button;
@@ -37,12 +38,13 @@ class ItemBrowserTest {
   private ItemBrowser browser;
   private boolean photos = true;
   private boolean down;
+  private volatile Function<String, Object> answers = this::page;
 
   @BeforeEach
   @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
   void open() throws Exception {
     own = new ChangedDataset(folder, SampleOptions.photos());
-    own.master.onQuery(ITEMS, this::page);
+    own.master.onQuery(ITEMS, query -> answers.apply(query));
     own.act(
         () -> {
           browser = new ItemBrowser(own.changes);
@@ -228,15 +230,13 @@ class ItemBrowserTest {
 
   @Test
   void showsTheItemsOfADeletedModelWithoutAnswers() throws Exception {
-    own.master.onQuery(
-        ITEMS,
+    answers =
         query ->
-            query.contains("model=")
-                ? Problem.of(ErrorCode.MODEL_NOT_FOUND, "Gone.")
-                : page(query));
+            query.contains("model=") ? Problem.of(ErrorCode.MODEL_NOT_FOUND, "Gone.") : page(query);
 
     act(() -> browser.show("id", List.of("a", "b"), ANSWERED));
 
+    assertThat(own.master.query(ITEMS)).doesNotContain("model=");
     assertThat(own.texts()).contains("0.png").doesNotContain("Gone.");
   }
 
@@ -245,13 +245,12 @@ class ItemBrowserTest {
     ItemSample row =
         new ItemSample(
             "0", null, null, null, null, null, Map.of("died", "0", "kids", "0", "note", ""));
-    own.master.onQuery(
-        ITEMS,
+    answers =
         query ->
             new ItemList(
                 "id",
                 1,
-                List.of(new ItemList.Item("training", 0, row, null, null, false, List.of()))));
+                List.of(new ItemList.Item("training", 0, row, null, null, false, List.of())));
 
     act(() -> browser.show("id", List.of("0", "1"), ANSWERED));
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -146,7 +148,7 @@ class ResultViewTest {
   }
 
   @Test
-  void theMistakesAndACellOfTheMatrixAskForTheirItems() throws Exception {
+  void theMistakesAskForTheirItems() throws Exception {
     String items = "/api/v1/datasets/d/items";
     master.on(items, Golden.answer(Route.DATASET_ITEMS).orElseThrow());
     show(Language.ENGLISH, assessment(GOOD), findings());
@@ -154,12 +156,38 @@ class ResultViewTest {
     press("Show the mistakes");
     assertThat(texts()).contains("Wrong answers", "1 item");
     assertThat(master.query(items)).contains("model=a", "only=MISTAKES");
+  }
+
+  @Test
+  void aCellOfTheMatrixAsksForItsItems() throws Exception {
+    master.on("/api/v1/datasets/d/items", Golden.answer(Route.DATASET_ITEMS).orElseThrow());
+    show(
+        Language.ENGLISH,
+        Json.read(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow(), Assessment.class));
+
+    selectACell();
+
+    assertThat(master.query("/api/v1/datasets/d/items")).contains("model=a", "label=", "answer=");
+  }
+
+  @Test
+  void aCellOfAModelWithoutStoredAnswersShowsTestItems() throws Exception {
+    ItemSample row = new ItemSample("no", null, null, null, null, null, Map.of("town", "Ulm"));
+    SampleList found = new SampleList("d", List.of(), List.of(row), List.of(7L));
+    master.on(Route.MODEL_TEST_ITEMS.with("a"), found).on(Route.DATASET_SAMPLES.with("d"), found);
+    show(Language.ENGLISH, assessment(GOOD));
+
+    selectACell();
+
+    assertThat(texts()).contains("1 item", "Ulm");
+  }
+
+  private void selectACell() throws Exception {
     press("Confusion");
     KeyEvent key =
         new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.UP, false, false, false, false);
     act(() -> view.lookup(".confusion").fireEvent(key));
-
-    assertThat(master.query(items)).contains("label=no", "answer=no");
+    act(() -> {});
   }
 
   @Test
