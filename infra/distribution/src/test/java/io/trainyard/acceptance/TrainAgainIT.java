@@ -79,7 +79,8 @@ class TrainAgainIT {
     assertThat(found.sinceRunId()).isEqualTo(first.runId());
     assertThat(found.sharedItems()).isEqualTo(39);
     // An embedding of another item, or the old label, would be a mistake.
-    assertThat(found.sentence()).startsWith("No clear difference: 0 fixed and 0 newly wrong");
+    assertThat(found.sentence())
+        .startsWith("No clear difference: 0 answers became right and 0 became wrong");
     assertThat(client.models().improvement(last.runId(), middle.runId()).sharedItems())
         .isEqualTo(39);
   }

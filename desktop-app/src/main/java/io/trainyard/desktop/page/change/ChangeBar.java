@@ -121,7 +121,20 @@ public final class ChangeBar extends VBox {
     save.setVisible(versions.isPresent() && changed && savesOnly);
     train.setVisible(
         versions.isPresent() && changes.runId().isPresent() && (changed || untrained.isPresent()));
-    showObstacle(saver.obstacle().get().or(this::refusal));
+    showObstacle(saver.obstacle().get().or(this::refusal).or(() -> versions.flatMap(this::older)));
+  }
+
+  private Optional<VersionSaver.Obstacle> older(DatasetChanges.Versions all) {
+    int shown = all.shown().versionNumber();
+    int newest = all.newest().versionNumber();
+    return Optional.of(texts.get("change.older", shown, newest))
+        .filter(any -> shown < newest && changes.draft().get().changesAnything())
+        .map(why -> new VersionSaver.Obstacle(why, Optional.empty()));
+  }
+
+  /** Whether it shows Train again. */
+  public boolean trains() {
+    return isVisible() && train.isVisible();
   }
 
   private Optional<VersionSaver.Obstacle> refusal() {

@@ -133,7 +133,11 @@ public final class ItemBrowser extends VBox {
   private void load() {
     pause.stop();
     request.changed();
-    showNothing(dataset.isEmpty() ? "" : texts.get("change.items.loading"));
+    count.setText("");
+    note.setText(dataset.isEmpty() ? "" : texts.get("change.items.loading"));
+    retry.setVisible(false);
+    gallery.setVisible(false);
+    gallery.grid().show(new ItemSource.Loaded(List.of()));
     if (!dataset.isEmpty()) {
       Function<ItemFilter, ItemList> source = firstPage;
       String chosen = Objects.requireNonNullElse(label.getValue(), "");
@@ -188,13 +192,5 @@ public final class ItemBrowser extends VBox {
     } else {
       load();
     }
-  }
-
-  private void showNothing(String why) {
-    count.setText("");
-    note.setText(why);
-    retry.setVisible(false);
-    gallery.setVisible(false);
-    gallery.grid().show(new ItemSource.Loaded(List.of()));
   }
 }

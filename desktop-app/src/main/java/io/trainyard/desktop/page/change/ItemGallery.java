@@ -84,7 +84,10 @@ final class ItemGallery extends VBox {
       action.setDisable(
           count == 0 || !(changeable || action.getStyleClass().contains("items-open")));
     }
-    accept.setVisible(changes.runId().isPresent() && !(stored && changes.labels().numbers()));
+    accept.setVisible(
+        stored
+            ? grid.source().answered() && !changes.labels().numbers()
+            : changes.runId().isPresent());
     keep.setVisible(stored);
     chosen.setText(count == 0 ? "" : texts.get("runs.chosen", count));
     keys.setText(changes.keysHint(stored));

@@ -67,6 +67,7 @@ public final class DatasetsPage extends TitledPage {
   private final DatasetDetailsCard details;
   private final DropInvitation invitation;
   private final TrainBar trainBar;
+  private final ChangeBar changeBar;
   private final DatasetChanges changes;
   private final NewItemsCard newItems;
   private final ItemBrowser browser;
@@ -101,13 +102,14 @@ public final class DatasetsPage extends TitledPage {
     this.invitation = new DropInvitation(context);
     this.trainBar = new TrainBar(context, previewViewModel);
     this.changes = new DatasetChanges(context);
+    this.changeBar = new ChangeBar(changes, node, /* savesOnly= */ true);
     this.newItems = new NewItemsCard(changes);
     this.versions = new VersionsCard(changes);
     this.browser = new ItemBrowser(changes);
     this.modelsCard = new TitledCard(texts.get("models.title"), models);
-    this.itemsTab = tabs.add(texts.get("change.items"), () -> {});
+    this.itemsTab = tabs.add(texts.get("change.items"), this::showSelected);
     this.addTab = tabs.add(texts.get("change.newItems"), this::showSelected);
-    tabs.add(texts.get("datasets.about"), () -> {});
+    tabs.add(texts.get("datasets.about"), this::showSelected);
     DataChooser chooser = new DataChooser(context);
     setBar(
         List.of(count),
@@ -136,8 +138,7 @@ public final class DatasetsPage extends TitledPage {
     tabs.managedProperty().bind(tabs.visibleProperty());
     tabs.getStyleClass().add("view-tabs");
     tabs.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
-    VBox right =
-        new VBox(12, tabs, views, new ChangeBar(changes, node, /* savesOnly= */ true), trainBar);
+    VBox right = new VBox(12, tabs, views, changeBar, trainBar);
     newItems.takeDropsOn(views, () -> addTab.setSelected(true));
     HBox.setHgrow(right, Priority.ALWAYS);
     right.setPrefWidth(600);
@@ -199,8 +200,9 @@ public final class DatasetsPage extends TitledPage {
     browse(tabs.isVisible() ? id : "", own);
     showModels(own);
     trainBar.show(entry);
-    if (changes.draft().get().changesAnything() && !changes.refusesAll()) {
-      // It would train without the changes.
+    if ((changes.draft().get().changesAnything() && !changes.refusesAll())
+        || (changeBar.trains() && !scroll.isVisible())) {
+      // It would train without the changes, or take the room of items for a second Train.
       trainBar.setVisible(false);
     }
     List<Node> shown = entry == null ? List.of(invitation) : cardsOf(entry);

@@ -70,7 +70,7 @@ final class AssessmentCard {
     this.confusion = new ConfusionView(changes);
     for (Tab tab : Tab.values()) {
       String word = tab.name().toLowerCase(Locale.ROOT);
-      tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));
+      tabs.put(tab, choice.add(texts.get("result.tab." + word, 0), () -> card.body(content(tab))));
       button(tab).setId("result-" + word);
     }
     button(Tab.MISTAKES).setOnAction(event -> mistakes.focusFirst());
@@ -157,11 +157,10 @@ final class AssessmentCard {
   }
 
   private void showMistakes(RunView run, Assessment assessment) {
-    boolean any =
-        offer(
-            Tab.MISTAKES, assessment.mistakes().total() + assessment.doubtfulLabels().total() > 0);
+    long count = Math.max(assessment.mistakes().total(), assessment.doubtfulLabels().total());
+    button(Tab.MISTAKES).setText(texts.get("result.tab.mistakes", count));
     mistakes.show(
-        any ? Objects.requireNonNullElse(run.datasetId(), "") : "",
+        offer(Tab.MISTAKES, count > 0) ? Objects.requireNonNullElse(run.datasetId(), "") : "",
         assessment.classes().stream().map(ClassFigures::name).toList(),
         new ItemFilter(null, null, run.runId(), null, ItemFilter.Only.MISTAKES));
   }

@@ -124,22 +124,15 @@ public final class RunPage extends TitledPage {
   }
 
   private void build() {
-    charts.setPrefHeight(340);
-    queued.setPrefHeight(340);
-    items.setPrefHeight(340);
-
-    figures.managedProperty().bind(figures.visibleProperty());
     for (Region part : List.of(charts, queued, items)) {
-      part.managedProperty().bind(part.visibleProperty());
+      part.setPrefHeight(340);
       VBox.setVgrow(part, Priority.ALWAYS);
     }
-    queued.setVisible(false);
-    items.setVisible(false);
-    networkOnly.managedProperty().bind(networkOnly.visibleProperty());
-    networkOnly.setVisible(false);
+
+    Stream.of(figures, charts, queued, items, networkOnly, failure)
+        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+    Stream.of(queued, items, networkOnly, failure).forEach(part -> part.setVisible(false));
     page.getStyleClass().add("run-page");
-    failure.managedProperty().bind(failure.visibleProperty());
-    failure.setVisible(false);
     VBox.setVgrow(views, Priority.ALWAYS);
     page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), views);
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));

@@ -30,7 +30,6 @@ import org.kordamp.ikonli.material2.Material2MZ;
  * model.
  */
 final class RunViews extends VBox implements AutoCloseable {
-
   private final CardTabs tabs = new CardTabs();
   private final StackPane views = new StackPane();
   private final DatasetChanges changes;

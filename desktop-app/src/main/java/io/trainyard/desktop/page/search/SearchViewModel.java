@@ -91,24 +91,20 @@ final class SearchViewModel {
   }
 
   void pause(String title) {
-    command(title, api::pause);
+    command(title, api::pause, this::reload);
   }
 
   void resume(String title) {
-    command(title, api::resume);
+    command(title, api::resume, this::reload);
   }
 
   void cancel(String title) {
-    command(title, api::cancel);
+    command(title, api::cancel, this::reload);
   }
 
   /** Deletes the opened search. */
   void remove(String title, Runnable then) {
     command(title, api::remove, selection.guardAction(then));
-  }
-
-  private void command(String title, Consumer<String> call) {
-    command(title, call, this::reload);
   }
 
   private void command(String title, Consumer<String> call, Runnable then) {

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.result;
 
+import static io.trainyard.desktop.page.result.SampleResults.model;
+import static io.trainyard.desktop.page.result.SampleResults.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.api.Golden;
@@ -10,7 +12,6 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
@@ -50,7 +51,6 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -137,6 +137,7 @@ class ResultViewTest {
 
   @Test
   void theConfusionMatrixHasTheItemsOfTheVerdict() throws Exception {
+    master.on("/api/v1/datasets/d/items", Golden.answer(Route.DATASET_ITEMS).orElseThrow());
     byte[] golden = Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow();
     show(Language.ENGLISH, Json.read(golden, Assessment.class));
 
@@ -145,6 +146,8 @@ class ResultViewTest {
     assertThat(texts())
         .containsSubsequence("48", "72", "8", "872")
         .anyMatch(text -> text.startsWith("The 1,000 items of the verdict."));
+    selectACell();
+    assertThat(master.query("/api/v1/datasets/d/items")).contains("model=a", "label=", "answer=");
   }
 
   @Test
@@ -156,18 +159,6 @@ class ResultViewTest {
     press("Show the mistakes");
     assertThat(texts()).contains("Wrong answers", "1 item");
     assertThat(master.query(items)).contains("model=a", "only=MISTAKES");
-  }
-
-  @Test
-  void aCellOfTheMatrixAsksForItsItems() throws Exception {
-    master.on("/api/v1/datasets/d/items", Golden.answer(Route.DATASET_ITEMS).orElseThrow());
-    show(
-        Language.ENGLISH,
-        Json.read(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow(), Assessment.class));
-
-    selectACell();
-
-    assertThat(master.query("/api/v1/datasets/d/items")).contains("model=a", "label=", "answer=");
   }
 
   @Test
@@ -302,38 +293,6 @@ class ResultViewTest {
         new ItemPage(2, List.of()),
         ItemPage.EMPTY,
         List.of());
-  }
-
-  private static ModelView model(@Nullable Double threshold) {
-    RunView run = SampleRuns.run("a", RunState.SUCCEEDED);
-    return new ModelView(
-        "m",
-        "a",
-        null,
-        run.model(),
-        "d",
-        "d",
-        run.hyperparameters(),
-        1,
-        0.9,
-        1,
-        1,
-        run.submittedAt(),
-        List.of(),
-        null,
-        threshold,
-        null);
-  }
-
-  private static RunView run(@Nullable Estimate estimate, List<Finding> findings) {
-    return SampleRuns.run(
-        "a",
-        RunState.SUCCEEDED,
-        run ->
-            run.put("datasetId", "d")
-                .withObject("/result")
-                .putPOJO("estimate", estimate)
-                .putPOJO("findings", findings));
   }
 
   private void show(Language language, Assessment assessment, Finding... findings)

@@ -36,7 +36,7 @@ class CautiousEstimateTest {
     assertThat(found.byNewestLabels().value()).isEqualTo(0.795);
     assertThat(found.sentence())
         .startsWith("Expect about 62 % right")
-        .contains("scores better (80 % right)");
+        .contains("it measures 80 % right");
     assertThat(verdict(answers, new DataChanges(firstLabels(50), Set.of(), Map.of(), null)).value())
         .isEqualTo(0.67);
   }

@@ -31,7 +31,7 @@ class PairedAnswersTest {
 
     assertThat(found.sentence())
         .isEqualTo(
-            "It helped: 13 fixed and 1 newly wrong (+12 %), of the 100 items that both were tested on, by the newest labels.");
+            "It helped: 13 answers became right and 1 became wrong (+12 %), of the 100 items that both were tested on, by the newest labels.");
     assertThat(found.low()).isCloseTo(0.12 - 1.96 * Math.sqrt(1.5 * 14) / 100, within(1e-9));
     assertThat(compare(classes(100, at -> at < 2), classes(100, at -> at < 14)).outcome())
         .isEqualTo(Improvement.WORSE);
