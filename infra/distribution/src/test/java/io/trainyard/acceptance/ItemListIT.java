@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,5 +108,28 @@ class ItemListIT {
         .hasMessageContaining("no class \"huge\"");
     assertThatThrownBy(() -> list(new ItemFilter(null, null, null, "big", null), 0))
         .hasMessageContaining("need a model");
+  }
+
+  @Test
+  void predictedNumbersAreRounded(@TempDir Path folder) throws IOException {
+    Random random = new Random(1);
+    String rows =
+        IntStream.range(0, 100)
+            .mapToObj(
+                i ->
+                    "%d.5,%d\n"
+                        .formatted(i * 37 % 100, 1000 * (i * 37 % 100) + random.nextInt(9000)))
+            .collect(Collectors.joining("", "size,price\n", ""));
+    Path table = Files.writeString(folder.resolve("listed-prices.csv"), rows);
+    CLUSTER.succeed("train", table.toString(), "--label", "price", "--name", "priced", "--yes");
+
+    ItemList page =
+        CLIENT
+            .datasets()
+            .listItems("listed-prices", new ItemFilter(null, null, "priced", null, null), 0, 100);
+
+    assertThat(page.items())
+        .extracting(ItemList.Item::answer)
+        .allMatch(text -> text != null && text.length() < 12);
   }
 }

@@ -55,19 +55,17 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
         .collect(Collectors.joining(" · "));
   }
 
-  /** The two most probable classes, or why there is no answer. */
+  /** The most probable class and a close second, or why there is no answer. */
   String remark(Translations texts) {
     if (answer == null || answer.error() != null) {
       return answer == null ? "" : Objects.requireNonNull(answer.error());
     }
+    double least = answer.classes().isEmpty() ? 0 : answer.classes().get(0).probability() / 5;
     Stream<String> best =
         answer.classes().stream()
             .limit(Proposals.TOP)
-            .map(
-                one ->
-                    one.label()
-                        + ": "
-                        + texts.formats().percent(one.probability()).replace(' ', '\u00a0'));
+            .filter(one -> one.probability() >= least)
+            .map(one -> one.label() + ": " + texts.formats().percent(one.probability()));
     boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
     return Stream.concat(
             best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))

@@ -155,7 +155,7 @@ final class CompareTable extends GridPane {
     getColumnConstraints().add(names);
     for (int i = 0; i < runs; i++) {
       ColumnConstraints column = new ColumnConstraints();
-      column.setPrefWidth(200);
+      column.setPrefWidth(260);
       column.setHalignment(HPos.RIGHT);
       column.setMinWidth(90);
       getColumnConstraints().add(column);

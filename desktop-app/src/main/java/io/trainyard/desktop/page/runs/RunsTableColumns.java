@@ -33,7 +33,7 @@ final class RunsTableColumns {
   static final String CURVES = "curves";
 
   static final String NAME = "run";
-  static final double NAME_WIDTH = 220;
+  static final double NAME_WIDTH = 270;
 
   /** Enough for each state in each language. */
   private static final double STATE_WIDTH = 126;
@@ -73,7 +73,7 @@ final class RunsTableColumns {
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
     columns.add(common("model", 160, new RunTexts(texts)::model, ""));
-    columns.add(common("dataset", 124, this::dataset, ""));
+    columns.add(common("dataset", 140, this::dataset, ""));
     columns.add(
         common(
             "labels",
@@ -110,7 +110,7 @@ final class RunsTableColumns {
     EstimateTexts scores = new EstimateTexts(texts);
     RunColumn column = new RunColumn(entry -> SortValue.ofScore(rows.shared().score(entry.run())));
     return numeric(
-        titled(column, SCORE, scores.heading(), 116), entry -> scores.figure(entry.run()));
+        titled(column, SCORE, scores.heading(), 150), entry -> scores.figure(entry.run()));
   }
 
   private TableColumn<RunRow, ?> duration() {

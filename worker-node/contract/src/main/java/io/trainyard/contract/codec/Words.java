@@ -80,4 +80,10 @@ public final class Words {
         ? new BigDecimal(value, new MathContext(digits)).stripTrailingZeros().toPlainString()
         : Double.toString(value);
   }
+
+  /** A predicted number with few digits, but enough to show its error: years need more. */
+  public static String answer(double predicted, double actual) {
+    double needed = 2 + Math.log10(Math.abs(predicted / (predicted - actual)));
+    return number(predicted, needed > 4 ? (int) Math.min(15, Math.ceil(needed)) : 4);
+  }
 }

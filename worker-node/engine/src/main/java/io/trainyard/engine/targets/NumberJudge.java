@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Judges the answers of a model that predicts a number. */
 record NumberJudge(NumberLabel number) implements Judge {
-  private static final int DIGITS = 4;
+
   private static final int MOST_POINTS = 500;
 
   /**
@@ -116,10 +116,7 @@ record NumberJudge(NumberLabel number) implements Judge {
   @Override
   public AssessedItem describe(JudgedAnswer answer, List<AssessedItem.Place> similar) {
     OfNumber one = (OfNumber) answer;
-    // Far from 0, as years are, it takes more digits to show the error.
-    double needed = 2 + Math.log10(Math.abs(one.predicted()) / one.error());
-    int digits = needed > DIGITS ? (int) Math.min(15, Math.ceil(needed)) : DIGITS;
-    String predicted = Words.number(one.predicted(), digits);
+    String predicted = Words.answer(one.predicted(), one.actual());
     return new AssessedItem(
         one.position().place(), number.textOf(one.actual()), predicted, null, similar);
   }

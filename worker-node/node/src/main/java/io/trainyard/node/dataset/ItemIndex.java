@@ -101,10 +101,9 @@ public final class ItemIndex {
   }
 
   /** An answer as users see it, from the indices of its class or tags, or its number. */
-  public String text(List<Double> answer) {
-    NumberLabel number = NumberLabel.of(items.manifest().preparation());
-    return number != null
-        ? number.textOf(answer.get(0))
+  public String text(List<Double> answer, List<Double> label) {
+    return NumberLabel.of(items.manifest().preparation()) != null
+        ? Words.answer(answer.get(0), label.get(0))
         : answer.stream()
             .map(index -> items.manifest().labels().get(index.intValue()))
             .collect(Collectors.joining(TagLabel.JOINER));

@@ -42,7 +42,7 @@ final class KnownAnswers {
                     one ->
                         add(
                             one.position(),
-                            items.text(one.answer()),
+                            items.text(one.answer(), one.label()),
                             all.metric().isShare() && !one.label().equals(one.answer()))));
     for (ConfusionCell cell :
         assessment.confusionMatrix().isPresent()

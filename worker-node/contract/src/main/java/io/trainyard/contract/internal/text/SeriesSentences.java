@@ -39,7 +39,7 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
         .map(total -> sentences.get("series.total", next, range(total)));
   }
 
-  /** "Forecast worst: north (121; 19 %), south (40; 12 %)."; empty for a single series. */
+  /** Names the series with the largest errors for their size; empty for a single series. */
   public Optional<String> worst(Assessment assessment) {
     List<SeriesScore> all = assessment.series();
     List<String> named =
