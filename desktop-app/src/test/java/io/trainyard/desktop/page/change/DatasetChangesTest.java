@@ -99,6 +99,18 @@ class DatasetChangesTest {
   }
 
   @Test
+  void saysWhenChangesGoToAnOlderVersion() throws Exception {
+    own.addVersion();
+    own.act(() -> own.changes.load(() -> {}));
+    assertThat(own.texts()).noneMatch(text -> text.startsWith("You are changing"));
+
+    own.act(() -> mistake(7).relabel("a", "b"));
+
+    assertThat(own.texts())
+        .anyMatch(text -> text.startsWith("You are changing version 1. The newest is version 2"));
+  }
+
+  @Test
   void aConflictKeepsTheChangesAndOffersAWayOn() throws Exception {
     own.act(() -> List.of(7, 8).forEach(index -> mistake(index).relabel("a", "b")));
     own.addVersion();
