@@ -115,9 +115,10 @@ final class ControlCenterRobot implements AutoCloseable {
 
   /** Waits until the node with this id or style class is enabled, and clicks it. */
   void click(String query) {
-    Node node = awaited(query);
-    await().atMost(LIMIT).until(() -> on(() -> !node.isDisabled()));
-    robot.clickOn(node);
+    awaited(query);
+    // A list may replace the node meanwhile.
+    await().atMost(LIMIT).until(() -> on(() -> !stage.getScene().lookup(query).isDisabled()));
+    robot.clickOn(on(() -> robot.point(stage.getScene().lookup(query)).query()));
     clicks++;
   }
 

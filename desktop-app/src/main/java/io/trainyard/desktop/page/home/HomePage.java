@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.home;
 
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
@@ -9,6 +10,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.Navigation;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
@@ -21,6 +23,8 @@ import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -90,29 +94,32 @@ public final class HomePage extends TitledPage {
     node.setFitToHeight(snapshot.runs().isEmpty());
     active.show(runs.active());
     waitingCard.note().setText(texts.get("home.runs", runs.waiting().size()));
-    fill(waiting, runs.waiting().stream().limit(MAX_WAITING).map(this::waitingLine));
-    fill(ended, runs.ended().stream().limit(MAX_ENDED).map(this::endedLine));
+    fill(waiting, runs.waiting().stream().limit(MAX_WAITING), this::waitingLine);
+    fill(ended, runs.ended().stream().limit(MAX_ENDED), this::endedLine);
     // Without an answer of the cluster, the last known problems would look like the present ones.
     boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
     fill(
         problems,
         Stream.ofNullable(current ? snapshot.cluster() : null)
-            .flatMap(view -> ServiceProblems.plain(texts, view).stream())
-            .map(ServiceProblems.Entry::box));
+            .flatMap(view -> ServiceProblems.plain(texts, view).stream()),
+        ServiceProblems.Entry::box);
   }
 
-  private static void fill(VBox lines, Stream<Node> next) {
-    ClickableNode.updateKeepingFocus(lines, () -> lines.getChildren().setAll(next.toList()));
+  /** Unchanged lines stay, because a line that is replaced during a click loses the click. */
+  private <T> void fill(VBox lines, Stream<T> next, Function<T, Node> line) {
+    List<T> all = next.toList();
+    Object shown = List.of(all, context.connection().snapshot().get().datasets());
+    if (!shown.equals(lines.getUserData())) {
+      lines.setUserData(shown);
+      List<Node> nodes = all.stream().map(line).toList();
+      ClickableNode.updateKeepingFocus(lines, () -> lines.getChildren().setAll(nodes));
+    }
   }
 
   private Node waitingLine(RunView run) {
     String reason = ReasonTexts.of(texts, run);
-    return line(
-        run.runId(),
-        RunTexts.name(run),
-        reason,
-        () -> context.navigation().openRun(run.runId()),
-        LabelFactory.muted(reason));
+    Runnable open = () -> context.navigation().openRun(run.runId());
+    return line(run.runId(), RunTexts.name(run), reason, open, LabelFactory.muted(reason));
   }
 
   /** The line of a search shows the result of its best trial. */
@@ -120,33 +127,20 @@ public final class HomePage extends TitledPage {
     RunEntryTexts words = new RunEntryTexts(texts);
     StatePill state = new StatePill();
     words.showState(entry, state);
-    Label ago =
-        LabelFactory.caption(texts.formats().ago(entry.endedAt(), context.clock().instant()));
+    Label ago = LabelFactory.caption("");
+    Callable<String> since = () -> texts.formats().ago(entry.endedAt(), context.clock().instant());
+    ago.textProperty().bind(Bindings.createStringBinding(since, context.connection().snapshot()));
     ago.setMinWidth(84);
     ago.setAlignment(Pos.CENTER_RIGHT);
     Label score = new Label(new EstimateTexts(texts).figure(entry.run()));
     score.setMinWidth(Label.USE_PREF_SIZE);
-    String about =
-        entry.group() == null
-            ? context.connection().snapshot().get().datasets().of(entry.run())
-            : words.size(entry.group());
+    DatasetNames names = context.connection().snapshot().get().datasets();
+    String about = entry.group() == null ? names.of(entry.run()) : words.size(entry.group());
+    Navigation go = context.navigation();
     Runnable open =
-        () ->
-            entry
-                .searchId()
-                .ifPresentOrElse(
-                    context.navigation()::openSearch,
-                    () -> context.navigation().openRun(entry.id()));
-    return line(
-        entry.id(),
-        words.title(entry),
-        words.state(entry),
-        open,
-        LabelFactory.caption(about),
-        LabelFactory.spacer(),
-        score,
-        state,
-        ago);
+        () -> entry.searchId().ifPresentOrElse(go::openSearch, () -> go.openRun(entry.id()));
+    Node[] rest = {LabelFactory.caption(about), LabelFactory.spacer(), score, state, ago};
+    return line(entry.id(), words.title(entry), words.state(entry), open, rest);
   }
 
   private static Node line(String id, String title, String state, Runnable open, Node... rest) {

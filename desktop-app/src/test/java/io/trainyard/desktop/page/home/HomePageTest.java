@@ -99,6 +99,17 @@ class HomePageTest {
   }
 
   @Test
+  void aLineStaysWhileOtherRunsChangeSoThatNoClickIsLost() throws Exception {
+    RunView run = SampleRuns.estimated("a", 0.912, 0.85);
+
+    Node line = WindowThread.get(() -> tell(run).lookup("#a"));
+
+    assertThat(WindowThread.get(() -> tell(run, SampleRuns.run("b", RunState.QUEUED)).lookup("#a")))
+        .isNotNull()
+        .isSameAs(line);
+  }
+
+  @Test
   void anEndedRunShowsItsEstimate() throws Exception {
     RunView run = SampleRuns.estimated("a", 0.912, 0.85);
 
