@@ -48,7 +48,7 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <!--
-      What Trainyard is made of; docs/architecture.md lists the coordinates. Newer versions exist of:
+      What Trainyard is made of; docs/contribute/architecture.md lists the coordinates. Newer versions exist of:
       - JavaFX, AtlantaFX, Error Prone, google-java-format: they need a newer JDK than 17;
       - JavaCPP, OpenBLAS: these are the ones that DL4J was built against;
       - Kafka 4.4, zstd-jni 1.6, SmallRye Config 4, PCollections 5: they bring nothing that we need.
@@ -368,7 +368,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Packages with a Java of their own, and what they are made of: docs/install.md. -->
+      <!-- Packages with a Java of their own, and what they are made of: docs/operate/install.md. -->
       <id>installer</id>
       <modules>
         <module>installer</module>
@@ -383,7 +383,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Lists the libraries of each module for scanners: docs/development.md. -->
+      <!-- Lists the libraries of each module for scanners: docs/contribute/development.md. -->
       <id>bom</id>
       <build>
         <plugins>
@@ -395,7 +395,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Compares all libraries with the National Vulnerability Database: docs/development.md. -->
+      <!-- Compares all libraries with the National Vulnerability Database: docs/contribute/development.md. -->
       <id>vulnerabilities</id>
       <build>
         <plugins>

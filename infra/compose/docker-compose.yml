@@ -1,6 +1,6 @@
 # The whole cluster with its monitoring: run `docker-compose up --build` here or in the project's root folder. Works
 # with Compose 1.29 and later. All ports are published on 127.0.0.1 only, and a variable changes each of them. See
-# docs/compose.md.
+# docs/operate/compose.md.
 #
 # Other users of the host can reach what is on the network `default`, so only services that ask for a login are there:
 # the master, which downloads datasets, Grafana, which sends alerts, and the proxy, which publishes the ports of all.

@@ -1,4 +1,4 @@
-# Environment variables of the Grafana container set where alerts go, see docs/compose.md.
+# Environment variables of the Grafana container set where alerts go, see docs/operate/compose.md.
 apiVersion: 1
 contactPoints:
   - orgId: 1

@@ -37,7 +37,7 @@ public final class RotateCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (cluster.isCompose()) {
       throw new UsageException(
-          "rotate works with the local cluster only; for containers, see Secrets in docs/compose.md.");
+          "rotate works with the local cluster only; for containers, see Secrets in docs/operate/compose.md.");
     }
     TrainyardHome home = console.home();
     if (Files.exists(home.joinedClusterFile())) {

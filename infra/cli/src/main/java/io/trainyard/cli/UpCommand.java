@@ -105,7 +105,7 @@ public final class UpCommand implements Callable<Integer> {
     if (full || servicesOnly || share || threads != null || !ports.isEmpty()) {
       throw new UsageException(
           "--full, --port, --share, --threads and --services-only work with the local cluster only."
-              + " Variables such as MASTER_PORT set the ports of the cluster in containers; see docs/compose.md.");
+              + " Variables such as MASTER_PORT set the ports of the cluster in containers; see docs/operate/compose.md.");
     }
   }
 

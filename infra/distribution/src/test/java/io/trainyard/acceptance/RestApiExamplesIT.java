@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the examples of docs/rest-api.md in curl, with the address and token of the test cluster.
+ * Runs the examples of docs/reference/rest-api.md in curl, with the address and token of the test cluster.
  */
 @Tag("long")
 class RestApiExamplesIT {
   private static final Pattern BLOCK = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
-  private static final Path PAGE = Path.of("../../docs/rest-api.md");
+  private static final Path PAGE = Path.of("../../docs/reference/rest-api.md");
 
   @TestFactory
   Stream<DynamicTest> documentedExamplesWork() throws IOException {

@@ -51,7 +51,7 @@ class DocsTest {
             .flatMap(file -> found(file, DECLARATION).stream())
             .collect(Collectors.toSet());
 
-    assertThat(found(ROOT.resolve("docs/architecture.md"), CLASS_NAME))
+    assertThat(found(ROOT.resolve("docs/contribute/architecture.md"), CLASS_NAME))
         .contains("RunRegistry", "JournalReducer");
     for (Path page : pages()) {
       assertThat(found(page, CLASS_NAME)).as(page.toString()).isSubsetOf(classes);
@@ -96,7 +96,7 @@ class DocsTest {
             .map(route -> route.method() + " " + route.path())
             .collect(Collectors.toSet());
 
-    Set<String> documented = found(ROOT.resolve("docs/rest-api.md"), LISTED_ROUTE);
+    Set<String> documented = found(ROOT.resolve("docs/reference/rest-api.md"), LISTED_ROUTE);
 
     assertThat(documented).isEqualTo(routes);
   }
@@ -109,7 +109,7 @@ class DocsTest {
             .collect(Collectors.toSet());
 
     Set<String> documented =
-        matches(ROOT.resolve("docs/rest-api.md"), ERROR_ROW)
+        matches(ROOT.resolve("docs/reference/rest-api.md"), ERROR_ROW)
             .flatMap(
                 row ->
                     CODE.matcher(row.group(2)).results().map(c -> row.group(1) + " " + c.group()))
@@ -128,7 +128,7 @@ class DocsTest {
             .map(name -> name.replace('.', '_'))
             .collect(Collectors.toSet());
 
-    assertThat(found(ROOT.resolve("docs/operations.md"), METRIC)).isEqualTo(names);
+    assertThat(found(ROOT.resolve("docs/operate/operations.md"), METRIC)).isEqualTo(names);
   }
 
   private static String value(Field constant) {

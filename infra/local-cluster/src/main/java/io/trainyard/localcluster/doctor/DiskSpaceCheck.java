@@ -7,7 +7,7 @@ import java.nio.file.Path;
 final class DiskSpaceCheck {
   static final String NAME = "Disk";
 
-  /** The limit of the nodes; see docs/operations.md. */
+  /** The limit of the nodes; see docs/operate/operations.md. */
   private static final long MIN_FREE = 2_000_000_000L;
 
   private static final long RECOMMENDED_FREE = 2 * MIN_FREE;

@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 
 /**
  * Measures the test accuracy of an MLP with default hyperparameters on tables, for
- * docs/performance.md; run it by hand. Each argument is {@code FILE=LABEL}. Prints the mean of five
+ * docs/reference/performance.md; run it by hand. Each argument is {@code FILE=LABEL}. Prints the mean of five
  * trainings, each of which leaves out one in five rows of each class for the test.
  */
 final class TableAccuracyBenchmark {

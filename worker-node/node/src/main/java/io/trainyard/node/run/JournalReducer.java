@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Applies events to the run registry. This pure function is the only way in which runs change, so
  * all nodes that replay the same journal reach the same state. The rule numbers refer to
- * docs/run-protocol.md.
+ * docs/contribute/run-protocol.md.
  */
 public final class JournalReducer {
   private JournalReducer() {}

@@ -1,4 +1,4 @@
-/** Measures a master with many workers and runs; docs/scale-out.md has the results. */
+/** Measures a master with many workers and runs; docs/operate/scale-out.md has the results. */
 @NullMarked
 package io.trainyard.node.scale;
 
