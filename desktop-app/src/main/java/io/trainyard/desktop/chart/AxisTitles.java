@@ -7,7 +7,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 
 /** The titles of both axes, in the margins of a chart. Use it on the JavaFX thread. */
-final class AxisTitles extends Pane {
+public final class AxisTitles extends Pane {
   private static final double LINE = 15;
 
   private final Label across = LabelFactory.caption("");
@@ -15,7 +15,7 @@ final class AxisTitles extends Pane {
   private final Insets margins;
 
   /** The margins are those around the plot. */
-  AxisTitles(Insets margins) {
+  public AxisTitles(Insets margins) {
     this.margins = margins;
     across.setAlignment(Pos.CENTER);
     upwards.setAlignment(Pos.CENTER);
@@ -26,7 +26,7 @@ final class AxisTitles extends Pane {
     getChildren().addAll(across, upwards);
   }
 
-  void show(String horizontal, String vertical) {
+  public void show(String horizontal, String vertical) {
     across.setText(horizontal);
     upwards.setText(vertical);
   }

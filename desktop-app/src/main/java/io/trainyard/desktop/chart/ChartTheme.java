@@ -14,7 +14,7 @@ import org.jfree.chart.JFreeChart;
 import org.jfree.chart.fx.ChartCanvas;
 
 /** The colours and the font of the current theme for JFreeChart. Use it on the JavaFX thread. */
-final class ChartTheme {
+public final class ChartTheme {
   private static final String FONT = "/io/trainyard/desktop/theme/fonts/Inter-Regular.ttf";
   private static final int TICK_SIZE = 11;
   private static final Font TICK_FONT = font();
@@ -22,11 +22,11 @@ final class ChartTheme {
 
   private final ActiveTheme activeTheme;
 
-  ChartTheme(ActiveTheme activeTheme) {
+  public ChartTheme(ActiveTheme activeTheme) {
     this.activeTheme = activeTheme;
   }
 
-  Color colour(String name) {
+  public Color colour(String name) {
     return awt(activeTheme.palette().colour(name));
   }
 
@@ -34,12 +34,12 @@ final class ChartTheme {
     return awt(activeTheme.palette().series(index));
   }
 
-  Font tickFont() {
+  public Font tickFont() {
     return TICK_FONT;
   }
 
   /** A canvas that draws a chart and leaves the mouse to us. */
-  ChartCanvas canvas(JFreeChart chart) {
+  public ChartCanvas canvas(JFreeChart chart) {
     ChartCanvas canvas = new ChartCanvas(chart);
     canvas.setDomainZoomable(false);
     canvas.setRangeZoomable(false);
@@ -58,7 +58,7 @@ final class ChartTheme {
     return canvas;
   }
 
-  static Color awt(javafx.scene.paint.Color colour) {
+  public static Color awt(javafx.scene.paint.Color colour) {
     return new Color(
         (float) colour.getRed(),
         (float) colour.getGreen(),

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.items.ItemAxis.Tick;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
@@ -11,12 +11,12 @@ import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.TextAnchor;
 
 /** A JFreeChart axis with the ticks that it was given. Use it on the JavaFX thread. */
-final class GivenTicksAxis extends NumberAxis {
+public final class GivenTicksAxis extends NumberAxis {
   private static final long serialVersionUID = 1;
 
   private transient List<Tick> ticks = List.of();
 
-  void setTicks(List<Tick> next) {
+  public void setTicks(List<Tick> next) {
     ticks = next;
   }
 

@@ -19,13 +19,13 @@ public final class ReadingBox extends VBox {
    */
   public record Reading(String name, String value, @Nullable Color colour) {}
 
-  ReadingBox() {
+  public ReadingBox() {
     getStyleClass().add("cursor-box");
     setVisible(false);
   }
 
   /** Shows the values; the caller places the box. */
-  void show(String title, List<Reading> readings) {
+  public void show(String title, List<Reading> readings) {
     getChildren().setAll(LabelFactory.of(title, "cursor-title"));
     readings.forEach(reading -> getChildren().add(row(reading)));
     setVisible(true);

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.List;
 
 /** Chooses the range of the vertical axis. */
@@ -7,7 +8,7 @@ public enum ValueAxisRange {
   /** For losses and rates: starts at 0. */
   FROM_ZERO {
     @Override
-    AxisRange linear(double min, double max) {
+    public AxisRange linear(double min, double max) {
       double top = max <= 0 ? 1 : max * (1 + PADDING);
       return new AxisRange(min < 0 ? min * (1 + PADDING) : 0, top);
     }
@@ -15,7 +16,7 @@ public enum ValueAxisRange {
   /** For fractions: close to the values, never beyond 0 and 1. */
   SHARE {
     @Override
-    AxisRange linear(double min, double max) {
+    public AxisRange linear(double min, double max) {
       double room = Math.max((max - min) * PADDING, MIN_MARGIN);
       return new AxisRange(Math.max(0, min - room), Math.min(1, max + room));
     }
@@ -26,7 +27,7 @@ public enum ValueAxisRange {
   private static final AxisRange EMPTY = new AxisRange(0, 1);
   private static final AxisRange EMPTY_LOGARITHMIC = new AxisRange(0.1, 1);
 
-  abstract AxisRange linear(double min, double max);
+  public abstract AxisRange linear(double min, double max);
 
   AxisRange of(List<ChartFrame.Curve> curves, boolean logarithmic) {
     double min = Double.POSITIVE_INFINITY;

@@ -24,7 +24,7 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   /** The local cluster, whatever the environment says. */
-  static ChosenCluster localCluster(Console console) {
+  public static ChosenCluster localCluster(Console console) {
     return of(console, ClusterKind.BOX);
   }
 
@@ -108,7 +108,7 @@ public final class ChosenCluster implements ClusterAccess {
     return isCompose() ? new ComposeClusterAccess(console) : local();
   }
 
-  LocalClusterAccess local() {
+  public LocalClusterAccess local() {
     if (local == null) {
       local = new LocalClusterAccess(console, kind());
     }

@@ -72,7 +72,7 @@ public record Console(
   }
 
   /** Shows text that the next line replaces; prints nothing unless this is a terminal. */
-  void showTransient(String text) {
+  public void showTransient(String text) {
     if (isTerminal) {
       writer.print("\r\u001b[K" + text);
       writer.flush();
@@ -80,7 +80,7 @@ public record Console(
   }
 
   /** Whether the user answers {@code y} or {@code yes}. */
-  boolean confirm(String question) throws IOException {
+  public boolean confirm(String question) throws IOException {
     writer.print(question + " [y/N] ");
     writer.flush();
     String answer = input.readLine();

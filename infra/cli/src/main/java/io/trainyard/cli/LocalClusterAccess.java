@@ -1,5 +1,7 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.LocalClusterStartup;
+import io.trainyard.cli.cluster.LocalClusterStatusPrinter;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
@@ -49,7 +51,7 @@ public final class LocalClusterAccess implements ClusterAccess {
   }
 
   /** The start of the chosen mode. */
-  SupervisorOptions options() {
+  public SupervisorOptions options() {
     if (chosen == null) {
       return SupervisorOptions.ofHome(console.home(), ports());
     }
@@ -62,7 +64,7 @@ public final class LocalClusterAccess implements ClusterAccess {
   }
 
   /** Says how to start the home without moving its data. */
-  static String notRunning(TrainyardHome home) {
+  public static String notRunning(TrainyardHome home) {
     HomeMode mode = HomeMode.of(home);
     Topology topology = mode.topology();
     if (topology.isEmbedded()) {

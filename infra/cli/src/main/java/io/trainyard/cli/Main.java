@@ -1,5 +1,13 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.DownCommand;
+import io.trainyard.cli.cluster.JoinCommand;
+import io.trainyard.cli.cluster.LeaveCommand;
+import io.trainyard.cli.cluster.RotateCommand;
+import io.trainyard.cli.cluster.StartCommand;
+import io.trainyard.cli.cluster.StatusCommand;
+import io.trainyard.cli.cluster.UnshareCommand;
+import io.trainyard.cli.cluster.UpCommand;
 import io.trainyard.cli.doctor.DoctorCommand;
 import io.trainyard.cli.worker.WorkerCommand;
 import io.trainyard.contract.download.Downloader;

@@ -1,5 +1,7 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.DownCommand;
+import io.trainyard.cli.cluster.UpCommand;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.ClusterKind;

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the examples of docs/reference/rest-api.md in curl, with the address and token of the test cluster.
+ * Runs the examples of docs/reference/rest-api.md in curl, with the address and token of the test
+ * cluster.
  */
 @Tag("long")
 class RestApiExamplesIT {

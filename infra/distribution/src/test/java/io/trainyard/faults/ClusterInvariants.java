@@ -20,7 +20,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks the invariants I1 to I8 of docs/operate/reliability.md after a fault when all runs have ended. */
+/**
+ * Checks the invariants I1 to I8 of docs/operate/reliability.md after a fault when all runs have
+ * ended.
+ */
 final class ClusterInvariants {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration INTERVAL = Duration.ofSeconds(3);

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Enforces the dependencies that docs/contribute/architecture.md allows between modules and packages. */
+/**
+ * Enforces the dependencies that docs/contribute/architecture.md allows between modules and
+ * packages.
+ */
 @AnalyzeClasses(packages = "io.trainyard", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] MATHS = {

@@ -7,15 +7,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Limits the folders in the root and the length of source files. */
+/** Limits the folders in the root, the size of packages and the length of source files. */
 class RepositoryTest {
   private static final int MAX_LINES = 400;
+  private static final int MAX_FILES = 35;
   private static final Path ROOT = root();
 
   /** A class name in a string, with which a program starts another one. */
@@ -106,5 +108,23 @@ class RepositoryTest {
       folder = java.util.Objects.requireNonNull(folder.getParent(), "not within the repository");
     }
     return folder;
+  }
+
+  /** The classes of {@code contract} and {@code client} are released, so they cannot move. */
+  @Test
+  void noInternalPackageIsTooLarge() throws IOException {
+    try (Stream<Path> files = Files.walk(ROOT)) {
+      Map<Path, Long> sizes =
+          files
+              .filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
+              .filter(
+                  file -> !file.toString().matches(".*/trainyard/(contract|client)/(?!internal).*"))
+              .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
+      assertThat(sizes)
+          .isNotEmpty()
+          .allSatisfy(
+              (folder, size) ->
+                  assertThat(size).as(folder.toString()).isLessThanOrEqualTo(MAX_FILES));
+    }
   }
 }

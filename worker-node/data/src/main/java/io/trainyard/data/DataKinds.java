@@ -16,9 +16,9 @@ import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.PictureArchiveReader;
 import io.trainyard.data.picture.PictureData;
-import io.trainyard.data.series.RecordingArchiveReader;
-import io.trainyard.data.series.SeriesData;
-import io.trainyard.data.series.TableOrSeriesReader;
+import io.trainyard.data.recording.RecordingArchiveReader;
+import io.trainyard.data.recording.RecordingData;
+import io.trainyard.data.recording.TableOrSeriesReader;
 import io.trainyard.data.sound.SoundArchiveReader;
 import io.trainyard.data.sound.SoundData;
 import io.trainyard.data.staging.ParsedDataset;
@@ -129,7 +129,7 @@ public final class DataKinds {
 
     @Override
     public DataKind series(SeriesPreparation series) {
-      return new SeriesData(series);
+      return new RecordingData(series);
     }
 
     @Override

@@ -9,20 +9,20 @@ import jdk.incubator.vector.FloatVector;
  * Operations on each number of an array. They work on whole vectors, so arrays need padding. All
  * keep NaN, which shows that a training has diverged.
  */
-final class Elementwise {
+public final class Elementwise {
   /** From here on, the fraction in {@link #tanh} is 1 as a float. */
   private static final float SATURATION = 4.97f * 2;
 
   private Elementwise() {}
 
-  static void add(float[] source, float[] sum, int from, int to) {
+  public static void add(float[] source, float[] sum, int from, int to) {
     for (int i = from; i < to; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i);
       FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);
     }
   }
 
-  static void addMultiple(float factor, float[] source, float[] sum, int length) {
+  public static void addMultiple(float factor, float[] source, float[] sum, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i).mul(factor);
       FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);

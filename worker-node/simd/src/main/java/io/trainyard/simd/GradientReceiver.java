@@ -5,7 +5,7 @@ package io.trainyard.simd;
  * Several threads call it at a time, for different parameters.
  */
 @FunctionalInterface
-interface GradientReceiver {
+public interface GradientReceiver {
   /**
    * Takes the gradient of consecutive parameters, summed over the items.
    *

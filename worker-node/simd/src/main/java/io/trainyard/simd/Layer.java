@@ -3,7 +3,7 @@ package io.trainyard.simd;
 import java.util.function.IntConsumer;
 
 /** One step of a {@link SimdNetwork}. Each row of its matrices is an item. Not thread-safe. */
-interface Layer {
+public interface Layer {
   /** The numbers in the output of an item. */
   int outputs();
 

@@ -6,14 +6,14 @@ import java.nio.FloatBuffer;
  * Where the parameters of a layer are among those of its network. Layers read them for each pass,
  * so anybody may change them between two passes.
  */
-record LayerParameters(FloatBuffer network, int first) {
+public record LayerParameters(FloatBuffer network, int first) {
   /** The first layer needs no error of its input. */
   boolean ofFirstLayer() {
     return first == 0;
   }
 
   /** Copies parameters, counted from the layer's first one. */
-  void read(int parameter, float[] destination, int to, int length) {
+  public void read(int parameter, float[] destination, int to, int length) {
     network.get(first + parameter, destination, to, length);
   }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * more bounds checks. Rows and columns are padded to whole {@link Tile}s; the padding may hold any
  * numbers and never reaches a result. Not thread-safe.
  */
-final class Matrix {
+public final class Matrix {
   private static final int PADDING = Math.max(32, Tile.NARROW);
   private static final int TRANSPOSED_AT_ONCE = 8;
 
@@ -15,7 +15,7 @@ final class Matrix {
   private int width;
 
   /** Makes room for this size. The numbers are lost if the matrix must grow. */
-  Matrix reserve(int height, int columns) {
+  public Matrix reserve(int height, int columns) {
     if (height > rows.length || columns > width) {
       width = Math.max(width, roundUp(columns, PADDING));
       rows = new float[Math.max(rows.length, roundUp(height, Tile.HEIGHT))][width];
@@ -24,7 +24,7 @@ final class Matrix {
   }
 
   /** Makes room for this size, and sets its numbers to zero. */
-  Matrix clear(int height, int columns) {
+  public Matrix clear(int height, int columns) {
     reserve(height, columns);
     for (int row = 0; row < height; row++) {
       Arrays.fill(rows[row], 0, roundUp(columns, PADDING), 0);
@@ -37,16 +37,16 @@ final class Matrix {
     return rows;
   }
 
-  float[] row(int row) {
+  public float[] row(int row) {
     return rows[row];
   }
 
   /** The part from this row and column on. */
-  Block from(int row, int column) {
+  public Block from(int row, int column) {
     return new Block(this, row, column);
   }
 
-  Block whole() {
+  public Block whole() {
     return from(0, 0);
   }
 
@@ -82,7 +82,7 @@ final class Matrix {
     }
   }
 
-  static int roundUp(int number, int multiple) {
+  public static int roundUp(int number, int multiple) {
     return (number + multiple - 1) / multiple * multiple;
   }
 

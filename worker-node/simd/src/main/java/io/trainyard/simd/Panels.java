@@ -14,7 +14,7 @@ import jdk.incubator.vector.FloatVector;
  * <p>OpenBLAS is no faster. It also needs native copies of its factors, and packs the weights again
  * for each step of an LSTM.
  */
-final class Panels {
+public final class Panels {
   private static final int MOST_DEPTH = 160;
 
   /** By row, then by column. */
@@ -26,7 +26,7 @@ final class Panels {
   private int across;
 
   /** Takes a block of this size as the factor. */
-  void pack(Block source, int rows, int columns, Splitter splitter) {
+  public void pack(Block source, int rows, int columns, Splitter splitter) {
     reserve(rows, columns);
     splitter.forEachRow(
         rows,
@@ -92,7 +92,7 @@ final class Panels {
    * @param rows of the block and of the result
    * @param add whether to add the product to the result instead of replacing it
    */
-  void multiply(Block left, int rows, Block result, boolean add) {
+  public void multiply(Block left, int rows, Block result, boolean add) {
     Tile tile = new Tile();
     tile.select(left, result);
     for (int from = 0; from < height; from += depth) {

@@ -1,5 +1,6 @@
 package io.trainyard.simd;
 
+import io.trainyard.simd.convolution.ConvolutionLayers;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.trainyard.simd;
 import java.util.function.IntConsumer;
 
 /** Divides the work of a layer among threads. */
-final class Splitter {
+public final class Splitter {
   /** Leaves all work on the calling thread. */
-  static final Splitter NONE = new Splitter(new CallingThread());
+  public static final Splitter NONE = new Splitter(new CallingThread());
 
   /** Costs are in copies of a number. In that time, a core makes so many multiplications. */
   static final int PRODUCTS_PER_COPY = 8;
@@ -20,7 +20,7 @@ final class Splitter {
 
   /** Consecutive rows, columns or items. */
   @FunctionalInterface
-  interface Range {
+  public interface Range {
     void compute(int from, int to);
   }
 
@@ -34,7 +34,7 @@ final class Splitter {
    * @param step each range starts at a multiple of it
    * @param costEach of one row, column or item
    */
-  void split(int length, int step, long costEach, Range range) {
+  public void split(int length, int step, long costEach, Range range) {
     int steps = (length + step - 1) / step;
     long worthwhile = Math.min(steps, length * costEach / LEAST_COST);
     int free = worthwhile > 1 ? threads.free() : 1;
@@ -65,7 +65,7 @@ final class Splitter {
   }
 
   /** For pieces that are the same on any number of threads. */
-  void forEach(int pieces, IntConsumer piece) {
+  public void forEach(int pieces, IntConsumer piece) {
     threads.forEach(pieces, piece);
   }
 

@@ -8,15 +8,15 @@ import io.trainyard.simd.Matrix.Block;
  * The part of a matrix product whose sums stay in registers. Each sum is one chain of fused
  * multiply-adds, so its bits do not depend on how the product is divided. Not thread-safe.
  */
-final class Tile {
+public final class Tile {
   /**
    * The compiler loads the factors of all rows before it multiplies. With more rows, it keeps some
    * sums on the stack.
    */
-  static final int HEIGHT = 4;
+  public static final int HEIGHT = 4;
 
   /** The fewest columns that a tile writes. */
-  static final int NARROW = 2 * LANES;
+  public static final int NARROW = 2 * LANES;
 
   /** NEON, with 4 lanes, AVX-512, with 16, and SVE have 32 registers; AVX2 has 16. */
   private static final boolean MANY_REGISTERS =

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Texts about datasets and uploads. Thread-safe. */
-record DatasetTexts(Translations texts) {
+public record DatasetTexts(Translations texts) {
 
   /** Item count, item shape and classes, or the state of an upload. */
   String facts(DatasetEntry entry) {
@@ -43,7 +43,7 @@ record DatasetTexts(Translations texts) {
     return texts.get("datasets.sending");
   }
 
-  String facts(UploadPreview preview) {
+  public String facts(UploadPreview preview) {
     int textColumns = (int) preview.tableColumns().stream().filter(ColumnPreview::hasTexts).count();
     return facts(
         preview.kind(),
@@ -76,7 +76,7 @@ record DatasetTexts(Translations texts) {
             classes);
   }
 
-  String range(NumberLabel label) {
+  public String range(NumberLabel label) {
     return texts.get(
         "datasets.numberRange",
         formats().amount(label.levels().lowest()),
@@ -128,7 +128,7 @@ record DatasetTexts(Translations texts) {
   }
 
   /** The check results of an upload except its errors and warnings, one sentence each. */
-  List<String> previewNotes(StagedUpload upload) {
+  public List<String> previewNotes(StagedUpload upload) {
     UploadPreview preview = upload.preview();
     List<String> lines = new ArrayList<>();
     String expires = texts.get("datasets.expires", formats().time(upload.expiresAt()));
@@ -149,14 +149,14 @@ record DatasetTexts(Translations texts) {
     return sentences.stream().map(new ImportNoteTexts(texts)::of).toList();
   }
 
-  String faultsTitle(UploadPreview preview) {
+  public String faultsTitle(UploadPreview preview) {
     return texts.get(
         "datasets.faults",
         formats().integer(preview.faults()),
         formats().integer(preview.faults() + preview.items()));
   }
 
-  List<String> faults(UploadPreview preview) {
+  public List<String> faults(UploadPreview preview) {
     return preview.firstFaults().stream().map(new ImportNoteTexts(texts)::of).toList();
   }
 

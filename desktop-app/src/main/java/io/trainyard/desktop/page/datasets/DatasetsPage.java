@@ -18,6 +18,7 @@ import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ItemBrowser;
 import io.trainyard.desktop.page.change.NewItemsCard;
 import io.trainyard.desktop.page.change.VersionsCard;
+import io.trainyard.desktop.page.datasets.preview.UploadPreviewView;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The stored datasets, the uploads and the selected entry. Use it on the JavaFX thread, which also
  * changes its properties.
  */
-final class DatasetsViewModel {
+public final class DatasetsViewModel {
   private final DatasetApi api;
   private final TaskRunner tasks;
   private final Translations texts;
@@ -62,7 +62,7 @@ final class DatasetsViewModel {
    *
    * @param failureListener receives the title and the cause of each failed action
    */
-  DatasetsViewModel(
+  public DatasetsViewModel(
       DatasetApi api,
       TaskRunner tasks,
       Translations texts,

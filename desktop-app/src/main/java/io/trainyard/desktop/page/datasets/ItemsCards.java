@@ -11,13 +11,13 @@ import java.util.List;
 import javafx.scene.layout.VBox;
 
 /** The cards with sample items and, unless the samples show them, with the sizes of the classes. */
-final class ItemsCards extends VBox {
+public final class ItemsCards extends VBox {
   private final Translations texts;
   private final DatasetSamplesView samples;
   private final ClassBalanceBars balance;
   private final TitledCard samplesCard;
 
-  ItemsCards(Translations texts) {
+  public ItemsCards(Translations texts) {
     super(16);
     this.texts = texts;
     samples = new DatasetSamplesView(texts);
@@ -27,12 +27,12 @@ final class ItemsCards extends VBox {
     setMinHeight(USE_PREF_SIZE);
   }
 
-  void setNote(String note) {
+  public void setNote(String note) {
     samplesCard.note().setText(note);
   }
 
   /** Takes what {@link DatasetSamplesView#show} takes. Samples cannot be sorted by their tags. */
-  void show(
+  public void show(
       List<String> columns,
       List<ItemSample> items,
       String label,

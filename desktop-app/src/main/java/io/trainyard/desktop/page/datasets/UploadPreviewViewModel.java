@@ -11,6 +11,10 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.run.RunNames;
+import io.trainyard.desktop.page.datasets.preview.ColumnChoice;
+import io.trainyard.desktop.page.datasets.preview.ColumnRole;
+import io.trainyard.desktop.page.datasets.preview.ForecastChoice;
+import io.trainyard.desktop.page.datasets.preview.WarningRemedy;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.FailureMessage;
@@ -35,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * The preview of an upload and the changes that the user makes before saving it. Sends one request
  * at a time; a failed one leaves the preview as it is. Use it on the JavaFX thread.
  */
-final class UploadPreviewViewModel {
+public final class UploadPreviewViewModel {
   private final DatasetApi api;
   private final UploadRequests requests;
   private final Translations texts;
@@ -51,7 +55,7 @@ final class UploadPreviewViewModel {
   private UploadOptions options = UploadOptions.NONE;
   private boolean nameTyped;
 
-  UploadPreviewViewModel(
+  public UploadPreviewViewModel(
       DatasetApi api, TaskRunner tasks, Translations texts, DatasetsViewModel datasets) {
     this.api = api;
     this.requests = new UploadRequests(tasks);
@@ -61,7 +65,7 @@ final class UploadPreviewViewModel {
   }
 
   /** The controls that can have an error. */
-  enum Control {
+  public enum Control {
     NAME,
     COLUMN,
     SAVE
@@ -72,40 +76,40 @@ final class UploadPreviewViewModel {
    *
    * @param column the name of the column; empty for other controls
    */
-  record ControlError(Control control, String column, String text) {
-    boolean isAt(ColumnPreview other) {
+  public record ControlError(Control control, String column, String text) {
+    public boolean isAt(ColumnPreview other) {
       return control == Control.COLUMN && column.equals(other.name());
     }
   }
 
-  ReadOnlyObjectProperty<Optional<StagedUpload>> upload() {
+  public ReadOnlyObjectProperty<Optional<StagedUpload>> upload() {
     return upload.getReadOnlyProperty();
   }
 
   /** The name of the future dataset as the user types it. */
-  StringProperty name() {
+  public StringProperty name() {
     return name;
   }
 
-  ReadOnlyObjectProperty<Optional<ControlError>> error() {
+  public ReadOnlyObjectProperty<Optional<ControlError>> error() {
     return error.getReadOnlyProperty();
   }
 
   /** Whether a request is running. Changes and saving wait for it. */
-  ReadOnlyBooleanProperty busy() {
+  public ReadOnlyBooleanProperty busy() {
     return requests.busy();
   }
 
-  ReadOnlyBooleanProperty saving() {
+  public ReadOnlyBooleanProperty saving() {
     return saving.getReadOnlyProperty();
   }
 
-  ReadOnlyBooleanProperty undoable() {
+  public ReadOnlyBooleanProperty undoable() {
     return undoable.getReadOnlyProperty();
   }
 
   /** Shows an upload. If it is the same one as before, the user's input stays. */
-  void show(StagedUpload next) {
+  public void show(StagedUpload next) {
     boolean same = upload.get().filter(old -> old.id().equals(next.id())).isPresent();
     if (!same) {
       name.set(next.name());
@@ -119,24 +123,24 @@ final class UploadPreviewViewModel {
   }
 
   /** Uses a column in another way. */
-  void use(ColumnPreview column, ColumnRole use) {
+  public void use(ColumnPreview column, ColumnRole use) {
     if (ColumnRole.of(column) != use) {
       change(column.name(), preview -> ColumnChoice.with(options, preview, column.name(), use));
     }
   }
 
   /** Makes a column the label. */
-  void predict(String column) {
+  public void predict(String column) {
     change("", preview -> ColumnChoice.with(options, preview, column, ColumnRole.CLASS));
   }
 
   /** Reads the label as classes or as a number. */
-  void predict(LabelKind kind) {
+  public void predict(LabelKind kind) {
     change("", preview -> ColumnChoice.predicting(ForecastChoice.without(options), preview, kind));
   }
 
   /** Predicts the next values of the label. */
-  void forecast(int steps) {
+  public void forecast(int steps) {
     whileShown(
         now -> {
           Horizon horizon = now.preview().horizon();
@@ -148,11 +152,11 @@ final class UploadPreviewViewModel {
   }
 
   /** Sets an option that says how rows become series; an empty value leaves it to the master. */
-  void read(String field, String value) {
+  public void read(String field, String value) {
     change("", preview -> ForecastChoice.reading(options, preview, field, value));
   }
 
-  void apply(WarningRemedy remedy) {
+  public void apply(WarningRemedy remedy) {
     change("", preview -> remedy.change().apply(options));
   }
 
@@ -167,7 +171,7 @@ final class UploadPreviewViewModel {
   }
 
   /** Takes back the last change. */
-  void undo() {
+  public void undo() {
     whileShown(
         now -> {
           if (!earlier.isEmpty()) {
@@ -217,7 +221,7 @@ final class UploadPreviewViewModel {
   }
 
   /** Saves the upload as a dataset with the typed name, without its faulty items. */
-  void save() {
+  public void save() {
     save(saved -> {});
   }
 

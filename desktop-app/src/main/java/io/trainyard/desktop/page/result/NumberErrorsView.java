@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.NumberErrors;
-import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.PlainChart;
+import io.trainyard.desktop.chart.items.ItemAxis;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;

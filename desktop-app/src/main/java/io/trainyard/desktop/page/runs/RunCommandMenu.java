@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.page.runs.command.RunCommand;
+import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;

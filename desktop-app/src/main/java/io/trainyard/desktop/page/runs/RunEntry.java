@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param group null for a single run
  */
 public record RunEntry(RunView run, @Nullable RunGroup group) {
-  static RunEntry of(RunView run) {
+  public static RunEntry of(RunView run) {
     return new RunEntry(run, null);
   }
 

@@ -11,6 +11,8 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.runs.command.RunCommand;
+import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;

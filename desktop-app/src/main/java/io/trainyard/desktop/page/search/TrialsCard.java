@@ -1,11 +1,11 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.chart.ChartItems;
-import io.trainyard.desktop.chart.ItemAxis;
-import io.trainyard.desktop.chart.ItemChart;
-import io.trainyard.desktop.chart.ParallelCoordinatesChart;
-import io.trainyard.desktop.chart.ScatterChart;
+import io.trainyard.desktop.chart.items.ChartItems;
+import io.trainyard.desktop.chart.items.ItemAxis;
+import io.trainyard.desktop.chart.items.ItemChart;
+import io.trainyard.desktop.chart.items.ParallelCoordinatesChart;
+import io.trainyard.desktop.chart.items.ScatterChart;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;

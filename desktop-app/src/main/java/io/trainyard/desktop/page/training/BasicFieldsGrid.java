@@ -2,7 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.desktop.control.FormField;
-import io.trainyard.desktop.control.SettingCheck.Fault;
+import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;

@@ -23,6 +23,7 @@ import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleOptions;
+import io.trainyard.desktop.page.datasets.preview.ColumnRole;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;

@@ -27,19 +27,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster with one uploaded table, which responds immediately and records all changes. */
-final class FakeDatasetApi extends DatasetApi {
-  FakeDatasetApi() {
+public final class FakeDatasetApi extends DatasetApi {
+  public FakeDatasetApi() {
     super(FakeConnection.NONE);
   }
 
   private static final Instant NOW = Instant.parse("2026-12-19T20:00:00Z");
 
-  final List<String> requests = new ArrayList<>();
-  @Nullable TrainyardException refusal;
+  public final List<String> requests = new ArrayList<>();
+  public @Nullable TrainyardException refusal;
   String takenName = "";
   List<DatasetView> stored = List.of();
   List<Storing> storing = List.of();
-  StagedUpload staged = upload("titanic", UploadOptions.NONE);
+  public StagedUpload staged = upload("titanic", UploadOptions.NONE);
 
   /** The upload as it is read with these options. */
   static StagedUpload upload(String name, UploadOptions options) {

@@ -1,8 +1,8 @@
 package io.trainyard.cli.search;
 
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.OneWorkerNotice;
 import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.cluster.OneWorkerNotice;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.InterruptionNotice;

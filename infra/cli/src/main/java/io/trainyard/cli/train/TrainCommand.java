@@ -1,7 +1,7 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.OneWorkerNotice;
+import io.trainyard.cli.cluster.OneWorkerNotice;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.client.TrainyardClient;

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs the Python program of infra/pytorch-benchmark, which no package contains. Its process ends
- * together with this one.
+ * Runs the Python program of infra/benchmarks, which no package contains. Its process ends together
+ * with this one.
  */
 record PeerProgram(String python, Path script, Path log) {
   static final String PYTHON_VARIABLE = "TRAINYARD_PYTHON";
@@ -44,7 +44,7 @@ record PeerProgram(String python, Path script, Path log) {
   private static Path script(Installation installation) {
     if (installation instanceof Distribution distribution) {
       Path infra = distribution.lib().resolve("../../../..").normalize();
-      Path script = infra.resolve("pytorch-benchmark/benchmark.py");
+      Path script = infra.resolve("benchmarks/benchmark.py");
       if (Files.exists(script)) {
         return script;
       }

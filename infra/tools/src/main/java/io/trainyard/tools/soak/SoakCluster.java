@@ -1,9 +1,9 @@
 package io.trainyard.tools.soak;
 
 import io.trainyard.cli.Console;
-import io.trainyard.cli.DownCommand;
 import io.trainyard.cli.LocalClusterAccess;
-import io.trainyard.cli.LocalClusterStartup;
+import io.trainyard.cli.cluster.DownCommand;
+import io.trainyard.cli.cluster.LocalClusterStartup;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.LocalClusterException;

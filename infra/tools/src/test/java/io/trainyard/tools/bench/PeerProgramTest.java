@@ -31,7 +31,7 @@ class PeerProgramTest {
   }
 
   private PeerProgram program(String script) throws IOException, InterruptedException {
-    Path folder = Files.createDirectories(clone.resolve("infra/pytorch-benchmark"));
+    Path folder = Files.createDirectories(clone.resolve("infra/benchmarks"));
     Files.writeString(folder.resolve("benchmark.py"), script);
     return find();
   }

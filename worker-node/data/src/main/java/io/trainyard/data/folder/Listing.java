@@ -7,7 +7,7 @@ import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import io.trainyard.data.table.TableRows;
+import io.trainyard.data.table.predict.TableRows;
 import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import io.trainyard.data.table.TableRows;
+import io.trainyard.data.table.predict.TableRows;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

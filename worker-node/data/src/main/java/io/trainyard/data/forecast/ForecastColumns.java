@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param time one column, or those of {@link TimeParts}
  * @param label null if the rows are counted
  */
-record ForecastColumns(
+public record ForecastColumns(
     TableHead head,
     List<TableColumn> time,
     NumericColumnFormat timeFormat,
@@ -119,7 +119,7 @@ record ForecastColumns(
   }
 
   /** The first column of dates, or else one of years or of numbers that is named like a time. */
-  static Optional<TableColumn> findTime(TableHead head) {
+  public static Optional<TableColumn> findTime(TableHead head) {
     return Stream.concat(
             head.columns().stream().filter(column -> hasDates(head, column)),
             head.columns().stream().filter(column -> hasYears(head, column)))
@@ -127,7 +127,7 @@ record ForecastColumns(
         .findFirst();
   }
 
-  static boolean hasDates(TableHead head, TableColumn column) {
+  public static boolean hasDates(TableHead head, TableColumn column) {
     return column.use() == ColumnUse.DATE
         ? column.syntax() != NumericColumnFormat.TIME
         : head.cells(column).noneMatch(cell -> Double.isNaN(TimeCells.quarter(cell)));

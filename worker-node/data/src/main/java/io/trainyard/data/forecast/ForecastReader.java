@@ -42,7 +42,7 @@ public final class ForecastReader {
   }
 
   /** Throws INVALID_DATASET if the table has no series that can be forecast. */
-  static ParsedDataset read(TableHead head, Upload upload) throws IOException {
+  public static ParsedDataset read(TableHead head, Upload upload) throws IOException {
     UploadOptions options = upload.options();
     if (options.testShare() != null || options.predict() == LabelKind.CLASSES) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_OPTIONS);

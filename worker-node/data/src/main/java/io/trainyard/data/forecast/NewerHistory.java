@@ -10,6 +10,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.data.forecast.reshape.TableForms;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.column.ColumnDetection;

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the times of series. */
-final class TimeCells {
+public final class TimeCells {
   private static final Pattern ZONE =
       Pattern.compile("(?i)(?<=:\\d\\d)([.,]\\d+)? ?(z|(utc|gmt)?[+-]\\d\\d?(:?\\d\\d)?|utc|gmt)$");
   private static final Pattern QUARTER =
@@ -18,7 +18,7 @@ final class TimeCells {
   private TimeCells() {}
 
   /** Gives seconds since 1970, or the plain number if the format is one of numbers. */
-  static CellParser parser(NumericColumnFormat format) {
+  public static CellParser parser(NumericColumnFormat format) {
     CellParser usual = CellParser.of(format);
     if (isNumber(format)) {
       return usual;
@@ -33,7 +33,7 @@ final class TimeCells {
     };
   }
 
-  static boolean isNumber(NumericColumnFormat format) {
+  public static boolean isNumber(NumericColumnFormat format) {
     return format == NumericColumnFormat.DECIMAL_POINT
         || format == NumericColumnFormat.DECIMAL_COMMA;
   }

@@ -16,9 +16,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** A date in several columns: a year with a quarter, an ISO week, or a month and perhaps a day. */
-record TimeParts(List<TableColumn> columns) {
+public record TimeParts(List<TableColumn> columns) {
   /** Of the joined column. */
-  static final String NAME = "date";
+  public static final String NAME = "date";
 
   private static final Pattern QUARTER = Pattern.compile("(?i)quarter|quartal|qtr");
   private static final Pattern WEEK = Pattern.compile("(?i)week|woche|kw|kalenderwoche");
@@ -31,7 +31,7 @@ record TimeParts(List<TableColumn> columns) {
   private static final Pattern NUMBER = Pattern.compile("(?i)[qw]?(\\d{1,4})(\\.0*)?");
 
   /** Empty unless the names fit, and most of the first rows give a date. */
-  static Optional<TimeParts> among(TableHead head, List<TableColumn> free) {
+  public static Optional<TimeParts> among(TableHead head, List<TableColumn> free) {
     for (List<String> form : FORMS) {
       TimeParts parts = new TimeParts(form.stream().flatMap(name -> named(free, name)).toList());
       if (parts.columns.size() == form.size()
@@ -55,7 +55,7 @@ record TimeParts(List<TableColumn> columns) {
   }
 
   /** Seconds since 1970; NaN if the cells of the row are no date. */
-  double of(IntFunction<CharSequence> row) {
+  public double of(IntFunction<CharSequence> row) {
     int[] parts = {0, 1, 1};
     for (int i = 0; i < columns.size(); i++) {
       String cell = row.apply(columns.get(i).index()).toString().strip();

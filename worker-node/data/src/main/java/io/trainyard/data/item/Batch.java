@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.data.threads.ComputeThreads;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -112,7 +112,7 @@ public final class Chunk {
   }
 
   /** Writes a picture's bytes as floats from 0 to 1, in the item's order. */
-  void copyBytes(int index, float[] into) {
+  public void copyBytes(int index, float[] into) {
     if (format != NumberFormat.BYTE) {
       throw new IllegalStateException("the items are not pictures");
     }

@@ -11,6 +11,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.NumberCells;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.predict.TimeZones;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Matcher;

@@ -138,7 +138,7 @@ public record ProfiledTable(
 
   /** Finds out the layout of a table. */
   @FunctionalInterface
-  interface LayoutSource {
+  public interface LayoutSource {
     TableLayout of(TableText text) throws IOException;
   }
 
@@ -147,7 +147,7 @@ public record ProfiledTable(
    *
    * @param skipped which rows are no data
    */
-  static ProfiledTable openForPrediction(
+  public static ProfiledTable openForPrediction(
       DatasetFile file, Path folder, LayoutSource source, SkippedRows skipped) throws IOException {
     TableText text = TableText.open(file, folder);
     try {
@@ -230,12 +230,12 @@ public record ProfiledTable(
   }
 
   /** The number of lines with text below the header that were skipped. */
-  int skippedBelowHeader() {
+  public int skippedBelowHeader() {
     return notes - layout.notes();
   }
 
   /** The character between the cells of the file; null for a workbook, which has none. */
-  @Nullable String delimiter() {
+  public @Nullable String delimiter() {
     return text.delimiter() == null ? layout.delimiter() : null;
   }
 

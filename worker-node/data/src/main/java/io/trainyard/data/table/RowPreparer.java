@@ -18,9 +18,9 @@ import java.util.function.IntFunction;
  * Turns the values of a row into the numbers that the network receives. Imports and predictions
  * share it, so that the same row gives the same numbers. Thread-safe.
  */
-final class RowPreparer {
+public final class RowPreparer {
   /** In deviations from the mean. The sums of a network could overflow for larger numbers. */
-  static final double FARTHEST = 1e12;
+  public static final double FARTHEST = 1e12;
 
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
@@ -28,7 +28,7 @@ final class RowPreparer {
   private final Map<Integer, PartValues> parts = new HashMap<>();
   private final int size;
 
-  RowPreparer(TablePreparation preparation) {
+  public RowPreparer(TablePreparation preparation) {
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.fills = inputs.stream().mapToDouble(RowPreparer::fill).toArray();
@@ -51,7 +51,7 @@ final class RowPreparer {
   }
 
   /** What was not learned of a cell that is none of the values of its category. */
-  Optional<String> unknown(int input, String cell) {
+  public Optional<String> unknown(int input, String cell) {
     PartValues known = parts.get(input);
     return known == null ? Optional.of(cell) : known.unknown(cell);
   }
@@ -64,7 +64,7 @@ final class RowPreparer {
    * @param cells the cell of an input that has parts
    * @param cutTexts the texts as their slots hold them
    */
-  float[] encode(double[] values, IntFunction<String> cells, List<String> cutTexts) {
+  public float[] encode(double[] values, IntFunction<String> cells, List<String> cutTexts) {
     float[] item = new float[size];
     int at = 0;
     for (int i = 0; i < values.length; i++) {

@@ -10,6 +10,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.StoredItem;
+import io.trainyard.data.table.predict.TableItemPreparer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

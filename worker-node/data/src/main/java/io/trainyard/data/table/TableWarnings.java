@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What people should know about the way a table was read. */
-final class TableWarnings {
+public final class TableWarnings {
   private static final int COLUMNS_NAMED = 10;
 
   private TableWarnings() {}
@@ -94,7 +94,7 @@ final class TableWarnings {
   }
 
   /** Says how many lines were skipped; empty for none. */
-  static List<String> skippedLines(int lines) {
+  public static List<String> skippedLines(int lines) {
     return switch (lines) {
       case 0 -> List.of();
       case 1 -> List.of(ImportNote.LINE_SKIPPED.sentence());

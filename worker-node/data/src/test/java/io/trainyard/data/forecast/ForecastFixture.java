@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes tables of series, and reads them as an upload is read. */
-abstract class ForecastFixture {
-  static final LocalDate MONDAY = LocalDate.of(2024, 1, 1);
+public abstract class ForecastFixture {
+  public static final LocalDate MONDAY = LocalDate.of(2024, 1, 1);
 
-  @TempDir Path folder;
+  @TempDir public Path folder;
 
-  static String lines(String header, int count, IntFunction<Object> line) {
+  public static String lines(String header, int count, IntFunction<Object> line) {
     return IntStream.range(0, count)
         .mapToObj(i -> line.apply(i) + "\n")
         .collect(Collectors.joining("", header + "\n", ""));
@@ -36,17 +36,17 @@ abstract class ForecastFixture {
     return lines("date,sales", count, i -> MONDAY.plusDays(i) + "," + (100 + i));
   }
 
-  DatasetFile file(String text) throws IOException {
+  public DatasetFile file(String text) throws IOException {
     return new DatasetFile(
         Files.writeString(Files.createTempFile(folder, "in", ""), text), "a.csv");
   }
 
   /** The caller closes it, unless it is a forecast, which has no files. */
-  ParsedDataset read(String text, String... options) throws IOException {
+  public ParsedDataset read(String text, String... options) throws IOException {
     return read(text, Optional.empty(), options);
   }
 
-  ParsedDataset read(String text, Optional<DatasetFile> second, String... options)
+  public ParsedDataset read(String text, Optional<DatasetFile> second, String... options)
       throws IOException {
     Map<String, String> fields =
         Stream.of(options)
@@ -62,20 +62,20 @@ abstract class ForecastFixture {
             new StagingLimits(Long.MAX_VALUE, () -> {})));
   }
 
-  static ForecastPreparation model(ParsedDataset dataset) {
+  public static ForecastPreparation model(ParsedDataset dataset) {
     return (ForecastPreparation) Objects.requireNonNull(dataset.preparation());
   }
 
-  ForecastPreparation model(String text, String... options) throws IOException {
+  public ForecastPreparation model(String text, String... options) throws IOException {
     return model(read(text, options));
   }
 
-  static Series first(ForecastPreparation model) {
+  public static Series first(ForecastPreparation model) {
     return Series.of(model.history().get(0));
   }
 
   /** The first time of the forecast. */
-  static String next(ForecastPreparation model) {
+  public static String next(ForecastPreparation model) {
     return model.step().text(first(model).end());
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 
 /** A table of known numbers, words and gaps, written as one of many programs would. */
-final class RandomTable {
+public final class RandomTable {
   private static final String[] COLOURS = {"red", "dark blue", "grün", "Grau, hell"};
 
   private final Random random;
@@ -21,9 +21,9 @@ final class RandomTable {
   private final boolean decimalComma;
 
   /** For each row the length, the price, the colour or an empty text, and the class. */
-  final List<Object[]> values = new ArrayList<>();
+  public final List<Object[]> values = new ArrayList<>();
 
-  RandomTable(long seed) {
+  public RandomTable(long seed) {
     random = new Random(seed);
     rows = 30 + random.nextInt(60);
     delimiter = ",;\t|".charAt(random.nextInt(4));
@@ -36,7 +36,7 @@ final class RandomTable {
     }
   }
 
-  byte[] write() {
+  public byte[] write() {
     StringBuilder text = new StringBuilder();
     String lineEnd = new String[] {"\n", "\r\n", "\r"}[random.nextInt(3)];
     if (random.nextInt(4) == 0) {

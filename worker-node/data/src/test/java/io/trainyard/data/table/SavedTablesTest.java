@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.predict.PredictionRowPreparerTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;

@@ -22,27 +22,27 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Writes small tables and reads them as datasets. */
-final class TableFixture {
+public final class TableFixture {
   private final Path folder;
 
-  TableFixture(Path folder) {
+  public TableFixture(Path folder) {
     this.folder = folder;
   }
 
-  DatasetFile file(String name, byte[] bytes) throws IOException {
+  public DatasetFile file(String name, byte[] bytes) throws IOException {
     return new DatasetFile(Files.write(folder.resolve(name), bytes), name);
   }
 
-  DatasetFile file(String name, String text) throws IOException {
+  public DatasetFile file(String name, String text) throws IOException {
     return file(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Reads a table with options such as {@code label=kind}. */
-  ParsedDataset read(String text, String... options) throws IOException {
+  public ParsedDataset read(String text, String... options) throws IOException {
     return read(file("table.csv", text), Optional.empty(), options);
   }
 
-  ParsedDataset read(DatasetFile table, Optional<DatasetFile> test, String... options)
+  public ParsedDataset read(DatasetFile table, Optional<DatasetFile> test, String... options)
       throws IOException {
     Map<String, String> fields = new java.util.HashMap<>();
     for (String option : options) {
@@ -56,12 +56,12 @@ final class TableFixture {
     return new StagingLimits(1 << 30, () -> {});
   }
 
-  Path folder() {
+  public Path folder() {
     return folder;
   }
 
   /** The numbers of an item as they are stored. */
-  static float[] item(ParsedDataset table, long index) throws IOException {
+  public static float[] item(ParsedDataset table, long index) throws IOException {
     ByteBuffer item = ByteBuffer.allocate(table.training().itemBytes());
     table.training().read(index, item);
     float[] numbers = new float[item.capacity() / Float.BYTES];
@@ -70,7 +70,7 @@ final class TableFixture {
   }
 
   /** The items as a chunk gives them back. */
-  static List<ItemContent> contents(IndexedItems items) throws IOException {
+  public static List<ItemContent> contents(IndexedItems items) throws IOException {
     ChunkCodec codec =
         new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.labelCodec());
     List<ItemContent> contents = new ArrayList<>();
@@ -83,16 +83,16 @@ final class TableFixture {
   }
 
   /** The first text of each item. */
-  static List<String> texts(IndexedItems items) throws IOException {
+  public static List<String> texts(IndexedItems items) throws IOException {
     return contents(items).stream().map(item -> item.texts().get(0)).toList();
   }
 
   /** The number of an item as it was in the file. */
-  static double value(ParsedDataset table, long index, int feature) throws IOException {
+  public static double value(ParsedDataset table, long index, int feature) throws IOException {
     return table.features().get(feature).value(item(table, index)[feature]);
   }
 
-  static ColumnPreview column(ParsedDataset table, String name) {
+  public static ColumnPreview column(ParsedDataset table, String name) {
     return table.tableColumns().stream()
         .filter(column -> column.name().equals(name))
         .findFirst()

@@ -2,9 +2,9 @@ package io.trainyard.engine.checkpoint;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.train.FoldProgress;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
+import io.trainyard.engine.train.folds.FoldProgress;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

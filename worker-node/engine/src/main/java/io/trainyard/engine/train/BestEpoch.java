@@ -24,7 +24,7 @@ public record BestEpoch(
     }
   }
 
-  static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult result) {
+  public static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult result) {
     BestEpoch now = new BestEpoch(epoch, result.score(), result.loss(), result.margin());
     return before.filter(best -> !now.isBetterThan(best)).orElse(now);
   }

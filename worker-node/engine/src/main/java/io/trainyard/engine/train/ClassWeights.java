@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Computes how much an item of each class counts in the loss. */
-final class ClassWeights {
+public final class ClassWeights {
   private static final int BATCH = 1024;
 
   private ClassWeights() {}
 
-  static boolean isBalanced(NetworkLayout layout, Hyperparameters settings) {
+  public static boolean isBalanced(NetworkLayout layout, Hyperparameters settings) {
     return layout.target().classes() > 0
         && settings.get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model()).equals("balanced");
   }
@@ -29,7 +29,7 @@ final class ClassWeights {
    * @param stopped called after each batch of items, which may have to be loaded
    * @return one for each class; empty if stopped
    */
-  static Optional<float[]> balanced(SplitData training, int classes, BooleanSupplier stopped)
+  public static Optional<float[]> balanced(SplitData training, int classes, BooleanSupplier stopped)
       throws IOException {
     long[] items = new long[classes];
     // Reads the labels only.

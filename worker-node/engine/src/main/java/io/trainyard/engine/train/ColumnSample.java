@@ -10,7 +10,7 @@ import java.io.IOException;
  * Shows a new network how the columns of its training items are distributed. The sample depends
  * only on the seed, so all workers of a run start from the same parameters.
  */
-final class ColumnSample {
+public final class ColumnSample {
   private static final int MOST_ITEMS = 4096;
 
   /** 16 MB. */
@@ -18,7 +18,7 @@ final class ColumnSample {
 
   private ColumnSample() {}
 
-  static void showTo(Network network, SplitData training) throws IOException {
+  public static void showTo(Network network, SplitData training) throws IOException {
     int fitting = Math.max(1, MOST_NUMBERS / network.layout().itemShape().size());
     Batch sample =
         network.newBatch((int) Math.min(training.items(), Math.min(MOST_ITEMS, fitting)));

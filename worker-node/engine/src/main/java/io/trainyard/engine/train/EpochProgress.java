@@ -28,7 +28,7 @@ public record EpochProgress(long iterations, long items, double loss, double sec
     return new EpochProgress(iterations, items, loss, all);
   }
 
-  double meanLoss() {
+  public double meanLoss() {
     return items == 0 ? 0 : loss / items;
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.folds.FoldProgress;
 import java.util.Objects;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Objects;
  * of an item is clipped at about 23. It counts high batches against the others instead of averaging
  * them, because one item of a rare class with a large weight can dominate a mean. Not thread-safe.
  */
-final class ExplosionDetector {
+public final class ExplosionDetector {
   /** The right answer then gets a fiftieth of the probability that guessing gives it. */
   private static final double ABOVE_GUESSING = 4;
 
@@ -60,11 +61,11 @@ final class ExplosionDetector {
   }
 
   /** What it knows. The jobs of a fold pass it on, because one can be shorter than an explosion. */
-  FoldProgress.RecentLosses knowledge() {
+  public FoldProgress.RecentLosses knowledge() {
     return new FoldProgress.RecentLosses(recentMean, learned, improved, highBatches);
   }
 
-  void restore(FoldProgress.RecentLosses known) {
+  public void restore(FoldProgress.RecentLosses known) {
     recentMean = known.mean();
     learned = known.learned();
     improved = Objects.requireNonNullElse(known.improved(), improved);
@@ -85,7 +86,7 @@ final class ExplosionDetector {
     return isFarAbove(guessing, loss);
   }
 
-  static boolean isFarAbove(double guessing, double loss) {
+  public static boolean isFarAbove(double guessing, double loss) {
     return loss > guessing + ABOVE_GUESSING;
   }
 

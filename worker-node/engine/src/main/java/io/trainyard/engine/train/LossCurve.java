@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.train.parallel.LearnedBatch;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * and every epoch ends with one. Times are those in which the iterations were learned, so it does
  * not matter that a round delivers them all at its end. Not thread-safe.
  */
-final class LossCurve {
+public final class LossCurve {
   private static final int USUAL_STEP = 10;
 
   /** A short training takes smaller steps, so that it has this number of points. */
@@ -41,7 +42,7 @@ final class LossCurve {
    */
   record Point(double loss, @Nullable Score score, double itemsPerSecond, Duration age) {}
 
-  LossCurve(long trainingItems, int batchSize) {
+  public LossCurve(long trainingItems, int batchSize) {
     long rest = trainingItems % batchSize;
     this.iterationsPerEpoch = (trainingItems + batchSize - 1) / batchSize;
     this.endsWithSmallBatch = rest > 0 && 2 * rest < batchSize;
@@ -52,12 +53,12 @@ final class LossCurve {
   }
 
   /** The next round starts at this time, in seconds on a clock that stops for suspensions. */
-  void startAt(double now) {
+  public void startAt(double now) {
     roundEnd = now;
   }
 
   /** Spreads the time since the previous round over the batches, which are to be added next. */
-  void roundEnded(List<LearnedBatch> batches, double now) {
+  public void roundEnded(List<LearnedBatch> batches, double now) {
     itemsToCome = batches.stream().mapToLong(LearnedBatch::items).sum();
     secondsPerItem = Math.max(0, now - roundEnd) / itemsToCome;
     roundEnd = now;

@@ -30,7 +30,7 @@ public final class PhaseTimer {
     }
   }
 
-  void add(TrainingPhase phase, long duration) {
+  public void add(TrainingPhase phase, long duration) {
     nanos.merge(phase, duration, Long::sum);
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates a network, or the mean of several, on whole splits. Not thread-safe. */
-final class SplitEvaluator {
+public final class SplitEvaluator {
   private static final int BATCH = 256;
 
   /** 16 MB, which is fewer items if they are large. */
@@ -24,7 +24,7 @@ final class SplitEvaluator {
   private final PhaseTimer timer;
   private final Batch batch;
 
-  SplitEvaluator(
+  public SplitEvaluator(
       List<Network> networks,
       TrainingListener listener,
       SuspensionTimer stopSignal,
@@ -40,13 +40,13 @@ final class SplitEvaluator {
 
   /** Receives the answers, batch by batch. */
   @FunctionalInterface
-  interface Answers {
+  public interface Answers {
     /** The first item of the batch has this position in the split. */
     void add(long first, Batch batch, float[] answers);
   }
 
   /** Returns the result, or empty if the training was stopped. */
-  Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase, Answers receiver)
+  public Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase, Answers receiver)
       throws IOException {
     long position = 0;
     Evaluator results = networks.get(0).layout().target().newEvaluator();

@@ -3,12 +3,12 @@ package io.trainyard.engine.train;
 import java.util.function.LongSupplier;
 
 /** Asks the stop signal and measures how long it blocked the training. Not thread-safe. */
-final class SuspensionTimer implements StopSignal {
+public final class SuspensionTimer implements StopSignal {
   private final StopSignal stop;
   private final LongSupplier ticker;
   private long blockedNanos;
 
-  SuspensionTimer(StopSignal stop, LongSupplier ticker) {
+  public SuspensionTimer(StopSignal stop, LongSupplier ticker) {
     this.stop = stop;
     this.ticker = ticker;
   }
@@ -23,7 +23,7 @@ final class SuspensionTimer implements StopSignal {
   }
 
   /** How long the last call of the signal blocked. */
-  long blockedNanos() {
+  public long blockedNanos() {
     return blockedNanos;
   }
 }

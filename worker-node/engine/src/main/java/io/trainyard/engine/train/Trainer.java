@@ -1,5 +1,10 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldTraining;
+import io.trainyard.engine.train.folds.FoldWorkers;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.Round;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 

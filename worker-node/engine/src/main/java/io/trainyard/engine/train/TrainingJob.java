@@ -11,6 +11,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.folds.Fold;
 import java.util.List;
 import java.util.Optional;
 
@@ -125,7 +126,7 @@ public record TrainingJob(
   }
 
   /** The test if the folds have learned it: each item has the answer of the one that did not. */
-  EvaluationResult testOfFolds(List<HeldOutAnswer> pooled) {
+  public EvaluationResult testOfFolds(List<HeldOutAnswer> pooled) {
     return layout
         .target()
         .evaluate(pooled.stream().filter(one -> one.split() == Split.TEST).toList());
@@ -144,7 +145,7 @@ public record TrainingJob(
     return split == Split.TEST && !learnsTest();
   }
 
-  TrainingProgress startProgress() {
+  public TrainingProgress startProgress() {
     return resumeFrom.map(TrainingSnapshot::progress).orElse(TrainingProgress.NONE);
   }
 

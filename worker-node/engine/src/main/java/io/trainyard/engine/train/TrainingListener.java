@@ -2,6 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.train.parallel.LearnedBatch;
 import org.jspecify.annotations.Nullable;
 
 /**

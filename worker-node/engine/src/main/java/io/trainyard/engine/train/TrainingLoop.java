@@ -7,6 +7,14 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.folds.HeldOutSample;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.RoundLearner;
+import io.trainyard.engine.train.parallel.RoundLength;
+import io.trainyard.engine.train.parallel.WorkerCounts;
+import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /** Runs one training on the calling thread. */
-final class TrainingLoop implements RunningTraining {
+public final class TrainingLoop implements RunningTraining {
   private final TrainingJob job;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
@@ -33,7 +41,7 @@ final class TrainingLoop implements RunningTraining {
   private final WorkerCounts workers;
   private final DivergenceWatch divergence;
 
-  TrainingLoop(
+  public TrainingLoop(
       TrainingJob job,
       TrainingListener listener,
       StopSignal stop,
@@ -91,11 +99,11 @@ final class TrainingLoop implements RunningTraining {
     network.release();
   }
 
-  ExplosionDetector explosion() {
+  public ExplosionDetector explosion() {
     return divergence.explosion();
   }
 
-  Network network() {
+  public Network network() {
     return network;
   }
 
@@ -105,7 +113,7 @@ final class TrainingLoop implements RunningTraining {
   }
 
   /** Trains a fold, whose run decides when it ends: neither stops early nor tests. */
-  TrainingOutcome runUntilStopped() throws IOException {
+  public TrainingOutcome runUntilStopped() throws IOException {
     return run(
         () -> {
           Optional<TrainingOutcome> outcome = Optional.empty();

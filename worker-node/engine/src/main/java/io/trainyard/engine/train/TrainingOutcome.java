@@ -65,7 +65,7 @@ public sealed interface TrainingOutcome {
     }
 
     /** The same networks with trees that grew in so many seconds, and the results of both. */
-    Finished withTrees(
+    public Finished withTrees(
         List<AddedTrees> added,
         Optional<EvaluationResult> validated,
         EvaluationResult tested,
@@ -140,7 +140,8 @@ public sealed interface TrainingOutcome {
      * The outcome of a training that is resumed from its kept network: a worker can die after it
      * has stored that, and before the run has failed.
      */
-    static Diverged again(TrainingProgress.Divergence cause, double rate, TrainingSnapshot kept) {
+    public static Diverged again(
+        TrainingProgress.Divergence cause, double rate, TrainingSnapshot kept) {
       return new Diverged(
           cause.iteration(),
           Double.parseDouble(cause.loss()),

@@ -41,7 +41,7 @@ public record TrainingProgress(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkerCountChange> workers,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer lastImprovement,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Divergence divergence) {
-  static final TrainingProgress NONE = atEndOfEpoch(0, 0);
+  public static final TrainingProgress NONE = atEndOfEpoch(0, 0);
 
   /**
    * How a training has diverged, so that it ends in the same way if it is resumed.
@@ -87,7 +87,7 @@ public record TrainingProgress(
   }
 
   /** For a network from another training, of which only the counts are known. */
-  static TrainingProgress atEndOfEpoch(int epochsDone, long iteration) {
+  public static TrainingProgress atEndOfEpoch(int epochsDone, long iteration) {
     return atEndOfEpoch(epochsDone, iteration, List.of(), null);
   }
 
@@ -129,7 +129,7 @@ public record TrainingProgress(
   }
 
   /** The same with only the figures of the validation, so that many folds stay small. */
-  TrainingProgress withoutDetails() {
+  public TrainingProgress withoutDetails() {
     return new TrainingProgress(
         epochsDone,
         iteration,
@@ -145,7 +145,7 @@ public record TrainingProgress(
         divergence);
   }
 
-  double itemsPerSecond() {
+  public double itemsPerSecond() {
     return items / Math.max(1e-9, seconds);
   }
 

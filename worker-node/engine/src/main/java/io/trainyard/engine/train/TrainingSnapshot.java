@@ -2,6 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.folds.FoldProgress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +54,14 @@ public record TrainingSnapshot(
     this(network, progress, null);
   }
 
-  static TrainingSnapshot of(FloatArray parameters, FloatArray updater, TrainingProgress progress) {
+  public static TrainingSnapshot of(
+      FloatArray parameters, FloatArray updater, TrainingProgress progress) {
     int iteration = Math.toIntExact(progress.iteration());
     return new TrainingSnapshot(
         new NetworkState(parameters, updater, iteration, progress.epochsDone()), progress);
   }
 
-  TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds ofFolds) {
+  public TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds ofFolds) {
     return new TrainingSnapshot(network, progress, best, ofFolds);
   }
 

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.parallel.LearnedBatch;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Where a training stands: counts its batches and epochs, reports them, applies steering, and says
  * whether another epoch follows. Not thread-safe.
  */
-final class TrainingTally {
+public final class TrainingTally {
   /**
    * Between epochs only the number of epochs can change, at the start of an epoch only the learning
    * rate, and within an epoch both. So a request has the same effect when it is applied again
@@ -42,7 +43,7 @@ final class TrainingTally {
   private double reportedLoss;
   private Optional<EvaluationResult> validation;
 
-  TrainingTally(
+  public TrainingTally(
       TrainingJob job,
       ValidationHistory validations,
       LossCurve curve,
@@ -65,7 +66,8 @@ final class TrainingTally {
   }
 
   /** The seconds are those of the current epoch, and those of the whole training. */
-  TrainingProgress progress(double epochSeconds, double seconds, List<WorkerCountChange> workers) {
+  public TrainingProgress progress(
+      double epochSeconds, double seconds, List<WorkerCountChange> workers) {
     return new TrainingProgress(
         epochsDone,
         iteration,
@@ -81,44 +83,44 @@ final class TrainingTally {
         null);
   }
 
-  Hyperparameters hyperparameters() {
+  public Hyperparameters hyperparameters() {
     return updates.hyperparameters();
   }
 
-  int epochsDone() {
+  public int epochsDone() {
     return epochsDone;
   }
 
-  long iteration() {
+  public long iteration() {
     return iteration;
   }
 
-  EpochProgress epoch() {
+  public EpochProgress epoch() {
     return epoch;
   }
 
   /** The iterations so far, as if all epochs had had the length that they have in this training. */
-  long position() {
+  public long position() {
     return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
   }
 
-  long iterationsLeftInEpoch() {
+  public long iterationsLeftInEpoch() {
     return curve.iterationsPerEpoch() - epoch.iterations();
   }
 
   /** See {@link HyperparameterUpdates#iterationsUntilRecorded}. */
-  long iterationsUntilSteering() {
+  public long iterationsUntilSteering() {
     return updates.iterationsUntilRecorded(iteration + 1);
   }
 
   /** Applies a change of the number of epochs first. */
-  boolean hasNextEpoch() {
+  public boolean hasNextEpoch() {
     var unused = applySteering(BETWEEN_EPOCHS);
     return epochsDone < hyperparameters().epochs() && !validations.isPatienceUsedUp(epochsDone);
   }
 
   /** Applies the steering that is due before the next iteration, and returns it. */
-  List<AppliedSteering> applySteering() {
+  public List<AppliedSteering> applySteering() {
     return applySteering(epoch.iterations() == 0 ? AT_EPOCHS_START : WITHIN_EPOCH);
   }
 
@@ -129,7 +131,7 @@ final class TrainingTally {
     return applied;
   }
 
-  void count(LearnedBatch batch, @Nullable Score score) {
+  public void count(LearnedBatch batch, @Nullable Score score) {
     iteration++;
     items += batch.items();
     epoch = epoch.plusBatch(batch.items(), batch.loss());
@@ -142,7 +144,7 @@ final class TrainingTally {
   }
 
   /** Ends the curve of a training that ends within an epoch. */
-  void completeCurve() {
+  public void completeCurve() {
     if (!curve.isComplete()) {
       reportPoint();
     }
@@ -174,7 +176,7 @@ final class TrainingTally {
   }
 
   /** Must be called after the epoch's validation, before the network learns more. */
-  void endEpoch(Optional<EvaluationResult> result, double seconds) {
+  public void endEpoch(Optional<EvaluationResult> result, double seconds) {
     long learned = epoch.items();
     epochsDone++;
     lastLoss = epoch.meanLoss();
@@ -193,7 +195,7 @@ final class TrainingTally {
   }
 
   /** To be called after the last epoch. */
-  void reportIfStoppedEarly(ScoreMetric metric) {
+  public void reportIfStoppedEarly(ScoreMetric metric) {
     int planned = hyperparameters().epochs();
     if (epochsDone < planned) {
       int improvement = Objects.requireNonNull(validations.lastImprovement());
@@ -206,7 +208,7 @@ final class TrainingTally {
    * The progress of the network that remains of a diverged training. It counts one iteration more
    * than the training, so that it becomes the newest checkpoint.
    */
-  TrainingProgress afterDivergence(long at, double loss, long keptIteration) {
+  public TrainingProgress afterDivergence(long at, double loss, long keptIteration) {
     return TrainingProgress.atEndOfEpoch(
         Math.min(epochsDone + 1, hyperparameters().epochs()),
         at + 1,

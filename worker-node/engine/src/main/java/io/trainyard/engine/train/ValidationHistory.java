@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers the best epoch of a training and, if the best network becomes the model, its
  * parameters. Decides when the training stops early. Used by the learning thread.
  */
-final class ValidationHistory {
+public final class ValidationHistory {
   private final long patience;
   private final @Nullable Network keeper;
   private Optional<BestEpoch> best;
@@ -24,7 +24,7 @@ final class ValidationHistory {
    *
    * @param network null if only the scores are to be remembered
    */
-  ValidationHistory(TrainingJob job, @Nullable Network network) {
+  public ValidationHistory(TrainingJob job, @Nullable Network network) {
     this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
     boolean keepsBest = network != null && job.keepsBest();
     this.keeper = keepsBest ? network : null;
@@ -59,7 +59,7 @@ final class ValidationHistory {
   }
 
   /** The first epoch after which the training can stop early; empty without patience. */
-  OptionalLong earliestStop(int epochsDone) {
+  public OptionalLong earliestStop(int epochsDone) {
     long improvement = lastImprovement == null ? epochsDone + 1 : lastImprovement;
     return patience == 0 ? OptionalLong.empty() : OptionalLong.of(improvement + patience);
   }

@@ -31,7 +31,7 @@ public final class PublishedWeights implements WeightsSource {
   public static String python() {
     Path python =
         Path.of(setting("TRAINYARD_TEST_PYTHON", CACHE + "/pytorch-benchmark/bin/python"));
-    String reason = "needs " + python + ", which infra/pytorch-benchmark/check installs";
+    String reason = "needs " + python + ", which infra/benchmarks/check installs";
     return (Files.isExecutable(python) ? python : missing(reason)).toString();
   }
 

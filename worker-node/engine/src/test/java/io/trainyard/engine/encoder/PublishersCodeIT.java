@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Holds the encoders against those of the publishers' Python code, and prints both speeds. */
 @Tag("long")
 class PublishersCodeIT {
-  private static final Path SCRIPTS = Path.of("../../infra/pytorch-benchmark");
+  private static final Path SCRIPTS = Path.of("../../infra/benchmarks");
   private static final WeightsSource WEIGHTS = new PublishedWeights();
 
   @TempDir Path folder;

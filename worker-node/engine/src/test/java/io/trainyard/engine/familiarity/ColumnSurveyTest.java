@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.UnfamiliarCell;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

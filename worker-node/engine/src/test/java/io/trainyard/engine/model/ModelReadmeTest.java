@@ -16,7 +16,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.targets.Calibration;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;

@@ -20,7 +20,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.data.table.InventedExamples;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.SampleItems;
 import io.trainyard.engine.encoder.WeightsSource;

@@ -12,7 +12,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.InvalidModelException;

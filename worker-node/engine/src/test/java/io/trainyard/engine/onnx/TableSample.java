@@ -11,7 +11,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.InventedExamples;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ExampleRowCode;
 import java.util.ArrayList;

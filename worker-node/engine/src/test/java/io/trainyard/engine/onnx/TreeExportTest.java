@@ -10,7 +10,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.engine.train.folds.FoldProgress;
 import java.io.IOException;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;

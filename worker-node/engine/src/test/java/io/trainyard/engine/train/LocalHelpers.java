@@ -2,6 +2,10 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.train.blend.TreeBlend;
+import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
 import java.io.IOException;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.train.parallel.LearnedBatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

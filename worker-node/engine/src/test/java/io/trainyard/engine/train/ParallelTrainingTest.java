@@ -12,6 +12,8 @@ import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.train.LocalHelpers.Behaviour;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

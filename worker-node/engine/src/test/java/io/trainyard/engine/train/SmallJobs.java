@@ -9,19 +9,20 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 
 /** Trainings of an MLP on 12 random bytes, whose class is the size of the first one. */
-final class SmallJobs {
+public final class SmallJobs {
   private static final ItemShape SHAPE = new ItemShape(List.of(12));
   private static final int CLASSES = 3;
 
   private SmallJobs() {}
 
-  static TrainingJob of(int items, Hyperparameters settings) {
+  public static TrainingJob of(int items, Hyperparameters settings) {
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, SHAPE, CLASSES, settings);
     return TrainingJob.of(layout, settings, items(items, 1), items(200, 2), items(200, 2));
   }

@@ -3,6 +3,7 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;

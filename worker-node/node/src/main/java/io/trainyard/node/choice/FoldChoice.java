@@ -14,7 +14,7 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.train.FoldLearner;
+import io.trainyard.engine.train.folds.FoldLearner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

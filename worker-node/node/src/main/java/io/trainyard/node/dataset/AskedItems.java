@@ -9,6 +9,8 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginPage;
+import io.trainyard.node.dataset.loading.CachedChunkSource;
+import io.trainyard.node.dataset.loading.SplitChunks;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Deletes chunks that no dataset references. Waits until no dataset is being stored, as new chunks
  * have no reference yet. Safe for use by any thread.
  */
-final class ChunkGarbageCollector {
+public final class ChunkGarbageCollector {
   private static final Logger log = LoggerFactory.getLogger(ChunkGarbageCollector.class);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
@@ -45,7 +45,7 @@ final class ChunkGarbageCollector {
   }
 
   /** Runs work that stores chunks, while none are deleted. */
-  <T> T withStoringLock(Supplier<T> work) {
+  public <T> T withStoringLock(Supplier<T> work) {
     lock.readLock().lock();
     try {
       return work.get();
@@ -110,7 +110,7 @@ final class ChunkGarbageCollector {
   }
 
   /** Deletes the chunks of a failed ingest, or leaves them to the garbage collector. */
-  void collectAfterFailure(Collection<String> chunks) {
+  public void collectAfterFailure(Collection<String> chunks) {
     if (!chunks.isEmpty()) {
       postponeOnFailure(chunks, () -> withRemovalLock(() -> collect(chunks)));
     }

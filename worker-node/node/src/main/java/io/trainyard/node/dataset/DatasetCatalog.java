@@ -9,6 +9,8 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.dataset.version.ChangeRules;
+import io.trainyard.node.dataset.version.VersionChains;
 import io.trainyard.store.blob.BlobReferences;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
@@ -65,7 +67,7 @@ public final class DatasetCatalog implements BlobReferences {
   }
 
   /** All versions of a dataset, the newest first. */
-  List<DatasetView> versions(DatasetView view) {
+  public List<DatasetView> versions(DatasetView view) {
     List<DatasetView> found = VersionChains.of(table.all()).named(view.name());
     return found.isEmpty() ? List.of(view) : found;
   }

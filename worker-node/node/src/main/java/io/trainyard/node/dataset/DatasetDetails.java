@@ -9,8 +9,8 @@ import java.util.List;
  * @param warnings problems that were found
  * @param classItems number of items of each class
  */
-record DatasetDetails(String source, List<String> warnings, List<Long> classItems) {
-  DatasetDetails {
+public record DatasetDetails(String source, List<String> warnings, List<Long> classItems) {
+  public DatasetDetails {
     warnings = List.copyOf(warnings);
     classItems = List.copyOf(classItems);
   }

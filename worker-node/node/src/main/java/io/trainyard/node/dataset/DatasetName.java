@@ -6,8 +6,8 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 
 /** Rules for names of datasets: 1 to 80 printable characters without blanks at the ends. */
-final class DatasetName {
-  static final String MNIST = "mnist";
+public final class DatasetName {
+  public static final String MNIST = "mnist";
   static final String SYNTHETIC = "synthetic-digits";
 
   private static final int MAX_LENGTH = 80;
@@ -15,7 +15,7 @@ final class DatasetName {
   private DatasetName() {}
 
   /** The name without surrounding blanks; throws INVALID_REQUEST if it is invalid. */
-  static String validate(String name) {
+  public static String validate(String name) {
     String trimmed = name.strip();
     if (trimmed.isEmpty() || trimmed.codePointCount(0, trimmed.length()) > MAX_LENGTH) {
       throw invalid("must have 1 to " + MAX_LENGTH + " characters");

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Packs items into chunks and stores them, with a few chunks in memory whatever the size. The
  * result is not visible as a dataset until its manifest is published. Safe for use by any thread.
  */
-final class DatasetPacker {
+public final class DatasetPacker {
   private final Function<byte[], BlobRecord> store;
 
   DatasetPacker(Function<byte[], BlobRecord> store) {
@@ -34,8 +34,8 @@ final class DatasetPacker {
   }
 
   /** A manifest and the records of the blobs that it names. */
-  record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
-    PackedDataset {
+  public record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
+    public PackedDataset {
       blobs = List.copyOf(blobs);
     }
 

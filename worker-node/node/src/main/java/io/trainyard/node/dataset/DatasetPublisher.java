@@ -9,8 +9,11 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.train.HeldOutSample;
+import io.trainyard.engine.train.folds.HeldOutSample;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
+import io.trainyard.node.dataset.upload.UploadDigest;
+import io.trainyard.node.dataset.version.VersionChains;
+import io.trainyard.node.dataset.version.VersionErrors;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Publishes one at a time, so that each name belongs to one dataset. Blocking. Safe for use by any
  * thread.
  */
-final class DatasetPublisher {
+public final class DatasetPublisher {
   private final BlobStore blobs;
   private final DatasetTable table;
   private final Clock clock;
@@ -75,7 +78,7 @@ final class DatasetPublisher {
    *
    * @throws TrainyardException VERSION_CONFLICT if the parent has another successor
    */
-  synchronized DatasetView publishVersion(
+  public synchronized DatasetView publishVersion(
       DatasetView parent, DatasetDetails details, PackedDataset packed) {
     VersionChains chains = VersionChains.of(table.allWithQuorum());
     String id = idOf(packed);
@@ -228,7 +231,7 @@ final class DatasetPublisher {
   }
 
   /** Null for no, as in REST. */
-  static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
+  public static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
     return (testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes))) ? true : null;
   }
 }

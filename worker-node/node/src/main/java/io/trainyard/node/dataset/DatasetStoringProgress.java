@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /** The datasets that are being stored, with their progress. Safe for use by any thread. */
-final class DatasetStoringProgress {
+public final class DatasetStoringProgress {
   private final ConcurrentMap<ActiveIngest, Storing> progressByIngest = new ConcurrentHashMap<>();
 
   /** Adds a dataset; closing the entry removes it. */
-  ActiveIngest start(String name) {
+  public ActiveIngest start(String name) {
     ActiveIngest ingest = new ActiveIngest(name);
     ingest.update(Step.READING, 0, 0);
     return ingest;
@@ -23,7 +23,7 @@ final class DatasetStoringProgress {
     return List.copyOf(values);
   }
 
-  final class ActiveIngest implements StoreProgressListener, AutoCloseable {
+  public final class ActiveIngest implements StoreProgressListener, AutoCloseable {
     private final String name;
 
     private ActiveIngest(String name) {

@@ -4,12 +4,13 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.dataset.upload.StagingConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Rejects new data if the disk is nearly full. Safe for use by any thread. */
-final class FreeDiskCheck {
+public final class FreeDiskCheck {
   private final StagingConfig config;
 
   FreeDiskCheck(StagingConfig config) {
@@ -17,7 +18,7 @@ final class FreeDiskCheck {
   }
 
   /** Creates the folder if necessary; throws INSUFFICIENT_STORAGE if too little space is free. */
-  void check() {
+  public void check() {
     Path folder = config.folder();
     long least = config.minFreeBytes();
     try {

@@ -17,6 +17,7 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.node.dataset.loading.CachedChunkSource;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
  * One number for each item of a dataset, from 0 and below a limit, in blobs. Only the last blob is
  * not full. Reading throws CorruptChunkException if a blob is not like that.
  */
-record IntPages(List<String> blobs, long items, long limit, Function<String, byte[]> reader) {
+public record IntPages(
+    List<String> blobs, long items, long limit, Function<String, byte[]> reader) {
   static final int PER_PAGE = 1 << 18;
 
   static void write(IntStream numbers, Consumer<byte[]> pages) {
@@ -28,14 +29,14 @@ record IntPages(List<String> blobs, long items, long limit, Function<String, byt
     }
   }
 
-  IntPages {
+  public IntPages {
     if (blobs.size() != (items + PER_PAGE - 1) / PER_PAGE) {
       throw new CorruptChunkException(blobs.size() + " blobs cannot describe " + items + " items");
     }
   }
 
   /** For numbers below the number of items. */
-  IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
+  public IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
     this(blobs, items, items, reader);
   }
 
@@ -52,7 +53,7 @@ record IntPages(List<String> blobs, long items, long limit, Function<String, byt
     return numbers;
   }
 
-  int[] all() {
+  public int[] all() {
     IntBuffer all = IntBuffer.allocate(Math.toIntExact(items));
     IntStream.range(0, blobs.size()).forEach(number -> all.put(page(number)));
     return all.array();

@@ -15,6 +15,7 @@ import io.trainyard.data.origin.OriginPage;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.StagedGroups;
+import io.trainyard.node.dataset.version.VersionItems;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Stores and checks what a dataset knows of its items beside the chunks: groups and origins. */
-final class ItemNotes {
+public final class ItemNotes {
   /** A table by id then takes 80 MB. */
   private static final int MAX_IDS = 20_000_000;
 
@@ -63,7 +64,7 @@ final class ItemNotes {
             arrangement.columns(), pages, store(order.numbers(Split.values()), blobs));
   }
 
-  static List<StoredOrigins.Page> storePages(OriginFile file, Consumer<byte[]> blobs)
+  public static List<StoredOrigins.Page> storePages(OriginFile file, Consumer<byte[]> blobs)
       throws IOException {
     List<StoredOrigins.Page> pages = new ArrayList<>();
     for (int number = 0; number < file.pages(); number++) {
@@ -74,7 +75,7 @@ final class ItemNotes {
   }
 
   /** Throws CorruptChunkException if the blobs do not fit the manifest. */
-  static ItemGroups groups(DatasetManifest manifest, Function<String, byte[]> blobs) {
+  public static ItemGroups groups(DatasetManifest manifest, Function<String, byte[]> blobs) {
     ItemGroups groups = storedGroups(manifest, blobs);
     return Boolean.TRUE.equals(manifest.testDrawn()) ? groups.withDrawnTest() : groups;
   }
@@ -150,7 +151,7 @@ final class ItemNotes {
     return groups.collect(BitSet::new, BitSet::set, BitSet::or).cardinality();
   }
 
-  static List<String> store(IntStream numbers, Consumer<byte[]> blobs) {
+  public static List<String> store(IntStream numbers, Consumer<byte[]> blobs) {
     List<String> ids = new ArrayList<>();
     IntPages.write(numbers, page -> ids.add(store(page, blobs)));
     return ids;

@@ -26,7 +26,7 @@ public final class ItemSampler {
 
   private ItemSampler() {}
 
-  static List<ItemSample> pick(ParsedDataset dataset) throws IOException {
+  public static List<ItemSample> pick(ParsedDataset dataset) throws IOException {
     DataKind kind = DataKinds.of(dataset);
     IndexedItems items = dataset.training();
     InterleavedOrder order = new InterleavedOrder(items.items());

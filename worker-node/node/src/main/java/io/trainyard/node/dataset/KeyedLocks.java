@@ -6,12 +6,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** One lock for each key, which exists only while it is used. Safe for use by any thread. */
-final class KeyedLocks {
+public final class KeyedLocks {
   private final ConcurrentMap<String, CountedLock> locks = new ConcurrentHashMap<>();
 
   private record CountedLock(ReentrantLock lock, int users) {}
 
-  <T> T withLock(String key, Supplier<T> work) {
+  public <T> T withLock(String key, Supplier<T> work) {
     CountedLock countedLock =
         locks.merge(key, new CountedLock(new ReentrantLock(true), 1), (old, one) -> addUser(old));
     countedLock.lock().lock();

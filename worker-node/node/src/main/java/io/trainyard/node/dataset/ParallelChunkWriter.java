@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Stores chunks in the background while the next ones are packed. Holds at most {@value
  * #MAX_IN_FLIGHT} in memory. One thread uses it.
  */
-final class ParallelChunkWriter implements AutoCloseable {
+public final class ParallelChunkWriter implements AutoCloseable {
   private static final int MAX_IN_FLIGHT = 4;
 
   private final Function<byte[], BlobRecord> store;
@@ -25,12 +25,12 @@ final class ParallelChunkWriter implements AutoCloseable {
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final List<CompletableFuture<BlobRecord>> chunks = new ArrayList<>();
 
-  ParallelChunkWriter(Function<byte[], BlobRecord> store) {
+  public ParallelChunkWriter(Function<byte[], BlobRecord> store) {
     this.store = store;
   }
 
   /** Starts to store a chunk; waits while too many are in flight. */
-  void add(byte[] raw) {
+  public void add(byte[] raw) {
     inFlight.acquireUninterruptibly();
     failFast();
     chunks.add(
@@ -46,7 +46,7 @@ final class ParallelChunkWriter implements AutoCloseable {
   }
 
   /** Waits for all chunks and returns their records in order; throws if one failed. */
-  List<BlobRecord> awaitAll() {
+  public List<BlobRecord> awaitAll() {
     try {
       return chunks.stream().map(CompletableFuture::join).toList();
     } catch (CompletionException e) {
@@ -58,7 +58,7 @@ final class ParallelChunkWriter implements AutoCloseable {
   }
 
   /** Ids of the chunks that are stored so far, even if others failed. */
-  List<String> storedIds() {
+  public List<String> storedIds() {
     return chunks.stream()
         .filter(chunk -> chunk.isDone() && !chunk.isCompletedExceptionally())
         .map(chunk -> chunk.join().id())

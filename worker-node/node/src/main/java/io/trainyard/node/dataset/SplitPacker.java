@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /** Packs splits in turn and records which chunks belong to each. Used by one thread. */
-final class SplitPacker {
+public final class SplitPacker {
   private final ChunkCodec codec;
   private final ParallelChunkWriter writer;
   private final LongConsumer progress;
@@ -21,7 +21,7 @@ final class SplitPacker {
   /**
    * @param progress receives the number of packed items after each chunk
    */
-  SplitPacker(ChunkCodec codec, ParallelChunkWriter writer, LongConsumer progress) {
+  public SplitPacker(ChunkCodec codec, ParallelChunkWriter writer, LongConsumer progress) {
     this.codec = codec;
     this.writer = writer;
     this.progress = progress;
@@ -29,7 +29,7 @@ final class SplitPacker {
 
   private record PackedSplit(long items, int from, int to) {}
 
-  void add(IndexedItems source, LongStream order) throws IOException {
+  public void add(IndexedItems source, LongStream order) throws IOException {
     int from = writer.count();
     long items = codec.pack(source, order.iterator(), this::add);
     packedSplits.add(new PackedSplit(items, from, writer.count()));
@@ -46,7 +46,7 @@ final class SplitPacker {
    *
    * @param chunks the records of all chunks, in order
    */
-  List<DatasetSplit> splits(List<BlobRecord> chunks) {
+  public List<DatasetSplit> splits(List<BlobRecord> chunks) {
     return packedSplits.stream()
         .map(split -> split(split.items(), chunks.subList(split.from(), split.to())))
         .toList();

@@ -10,6 +10,10 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginPage;
+import io.trainyard.node.dataset.loading.CachedChunkSource;
+import io.trainyard.node.dataset.loading.SplitChunks;
+import io.trainyard.node.dataset.version.LabelTexts;
+import io.trainyard.node.dataset.version.VersionItems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -28,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the items of a stored dataset by their position in its three splits. Keeps the labels that
  * it has read, and the last few chunks. Blocking. Used by one thread.
  */
-final class StoredItems {
+public final class StoredItems {
   private static final int HELD_CHUNKS = 3;
 
   private final DatasetManifest manifest;
@@ -40,7 +44,7 @@ final class StoredItems {
   private final @Nullable String[] labels;
   private final Map<String, Chunk> held = new LinkedHashMap<>(HELD_CHUNKS, 1, true);
 
-  StoredItems(DatasetManifest manifest, Function<String, byte[]> blobs) {
+  public StoredItems(DatasetManifest manifest, Function<String, byte[]> blobs) {
     this.manifest = manifest;
     this.blobs = blobs;
     this.history = new VersionItems(manifest, blobs);
@@ -52,36 +56,36 @@ final class StoredItems {
   }
 
   @FunctionalInterface
-  interface OriginReceiver {
+  public interface OriginReceiver {
     void add(int position, ItemOrigin origin) throws IOException;
   }
 
-  DatasetManifest manifest() {
+  public DatasetManifest manifest() {
     return manifest;
   }
 
-  VersionItems history() {
+  public VersionItems history() {
     return history;
   }
 
-  int count() {
+  public int count() {
     return labels.length;
   }
 
-  IntStream positions(Split split) {
+  public IntStream positions(Split split) {
     return IntStream.range(
         history.position(split, 0),
         history.position(split, SplitChunks.of(manifest, split).split().items()));
   }
 
   /** Such as training:17. */
-  String place(int position) {
+  public String place(int position) {
     Split split = splitOf(position);
     return split.name().toLowerCase(Locale.ROOT) + ":" + (position - history.position(split, 0));
   }
 
   /** As {@link LabelTexts} has it. */
-  String label(int position) {
+  public String label(int position) {
     if (labels[position] == null) {
       Chunk chunk = chunk(position);
       int first = position - indexInChunk(position);
@@ -95,7 +99,7 @@ final class StoredItems {
   }
 
   /** The bytes of an item's numbers and texts. */
-  ByteBuffer content(int position) {
+  public ByteBuffer content(int position) {
     int bytes = codec.fullChunkBytes() / codec.itemsPerChunk();
     return ByteBuffer.wrap(
         chunk(position).raw(), indexInChunk(position) * bytes + labelBytes, bytes - labelBytes);
@@ -105,12 +109,12 @@ final class StoredItems {
     return chunk(position).texts(indexInChunk(position));
   }
 
-  ItemGroups groups() {
+  public ItemGroups groups() {
     return ItemNotes.groups(manifest, blobs);
   }
 
   /** In the order in which the origins are stored. Does nothing if there are none. */
-  void forEachOrigin(OriginReceiver receiver) throws IOException {
+  public void forEachOrigin(OriginReceiver receiver) throws IOException {
     StoredOrigins stored = manifest.origins();
     if (stored == null) {
       return;

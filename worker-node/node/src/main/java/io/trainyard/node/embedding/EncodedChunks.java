@@ -2,8 +2,8 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
-import io.trainyard.node.dataset.ChunkArrayPool;
-import io.trainyard.node.dataset.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.loading.ChunkArrayPool;
+import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

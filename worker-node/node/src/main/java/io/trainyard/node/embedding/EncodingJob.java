@@ -3,7 +3,7 @@ package io.trainyard.node.embedding;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.node.dataset.SplitChunks;
+import io.trainyard.node.dataset.loading.SplitChunks;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.EmbeddingKey;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.trainyard.node.embedding;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.node.dataset.ChunkReadRetryPolicy;
-import io.trainyard.node.dataset.VersionChain;
+import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.version.VersionChain;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
-import io.trainyard.engine.train.FoldResult;
+import io.trainyard.engine.train.folds.FoldResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.FoldJob;
-import io.trainyard.engine.train.FoldLearner;
-import io.trainyard.engine.train.FoldResult;
+import io.trainyard.engine.train.folds.FoldJob;
+import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.train.FoldJob;
-import io.trainyard.engine.train.FoldLearner;
-import io.trainyard.engine.train.FoldProgress;
-import io.trainyard.engine.train.FoldResult;
-import io.trainyard.engine.train.FoldState;
+import io.trainyard.engine.train.folds.FoldJob;
+import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldProgress;
+import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldState;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;

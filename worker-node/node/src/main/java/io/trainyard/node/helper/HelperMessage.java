@@ -3,7 +3,7 @@ package io.trainyard.node.helper;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.Round;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

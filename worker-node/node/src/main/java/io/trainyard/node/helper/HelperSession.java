@@ -3,7 +3,7 @@ package io.trainyard.node.helper;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.AveragedNumbers;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
-import io.trainyard.engine.train.ShareLearner;
-import io.trainyard.engine.train.WorkerShareLearner;
+import io.trainyard.engine.train.parallel.ShareLearner;
+import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 

@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.AveragedNumbers;
-import io.trainyard.engine.train.HelperWorkers.ParameterSink;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.ArrayList;

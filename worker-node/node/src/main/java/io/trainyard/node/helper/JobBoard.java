@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;

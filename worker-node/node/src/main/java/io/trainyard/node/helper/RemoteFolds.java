@@ -1,10 +1,10 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.engine.train.FoldJob;
-import io.trainyard.engine.train.FoldLearner;
-import io.trainyard.engine.train.FoldResult;
-import io.trainyard.engine.train.FoldWorkers;
+import io.trainyard.engine.train.folds.FoldJob;
+import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldWorkers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

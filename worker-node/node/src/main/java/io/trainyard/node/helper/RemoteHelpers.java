@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.HelperWorkers;
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.HashMap;

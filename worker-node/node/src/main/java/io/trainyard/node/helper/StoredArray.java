@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
-import io.trainyard.engine.train.HelperWorkers.ParameterSink;
+import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;

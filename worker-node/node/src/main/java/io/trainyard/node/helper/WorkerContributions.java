@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
-import io.trainyard.engine.train.HelperWorkers.RoundTimes;
+import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

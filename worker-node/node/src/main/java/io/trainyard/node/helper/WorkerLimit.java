@@ -1,7 +1,7 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.AveragedNumbers;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**

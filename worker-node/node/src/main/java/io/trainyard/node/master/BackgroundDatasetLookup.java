@@ -8,6 +8,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.data.DataKinds;
+import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;

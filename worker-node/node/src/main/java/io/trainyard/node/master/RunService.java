@@ -26,6 +26,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.node.master.dispatch.WaitReasons;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;

@@ -47,7 +47,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts, shows and controls searches. {@link SearchScheduler} starts their trials. Blocking; safe
+ * Accepts, shows and controls searches. {@code SearchScheduler} starts their trials. Blocking; safe
  * for use by any thread.
  */
 public final class SearchService implements Searches {

@@ -35,7 +35,7 @@ public final class WorkerRegistry {
 
   private final MonotonicTimer timer;
 
-  WorkerRegistry(MonotonicTimer timer) {
+  public WorkerRegistry(MonotonicTimer timer) {
     this.timer = timer;
   }
 
@@ -48,7 +48,7 @@ public final class WorkerRegistry {
   public record ReceivedHeartbeat(Heartbeat.OfWorker heartbeat, long readAt, Instant writtenAt) {}
 
   /** Stores a heartbeat, unless a newer process of the worker has sent one. */
-  void onHeartbeat(Heartbeat.OfWorker heartbeat, Instant writtenAt) {
+  public void onHeartbeat(Heartbeat.OfWorker heartbeat, Instant writtenAt) {
     ReceivedHeartbeat last = new ReceivedHeartbeat(heartbeat, timer.nanoTime(), writtenAt);
     String worker = heartbeat.owner().workerId();
     if (Boolean.TRUE.equals(heartbeat.leaving())) {
@@ -69,11 +69,11 @@ public final class WorkerRegistry {
   }
 
   /** A supervisor reports the end of a process, seconds before its heartbeats are missed. */
-  void onExit(String workerId, long incarnation) {
+  public void onExit(String workerId, long incarnation) {
     exitedIncarnations.merge(workerId, incarnation, Math::max);
   }
 
-  boolean hasExited(Owner owner) {
+  public boolean hasExited(Owner owner) {
     return exitedIncarnations.getOrDefault(owner.workerId(), -1L) == owner.incarnation();
   }
 
@@ -114,7 +114,7 @@ public final class WorkerRegistry {
   }
 
   /** The newest incarnation that has sent a heartbeat. */
-  OptionalLong incarnation(String workerId) {
+  public OptionalLong incarnation(String workerId) {
     ReceivedHeartbeat last = newest.get(workerId);
     return last == null
         ? OptionalLong.empty()

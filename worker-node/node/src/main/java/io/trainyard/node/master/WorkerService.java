@@ -7,6 +7,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.master.dispatch.MasterCore;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Workers;

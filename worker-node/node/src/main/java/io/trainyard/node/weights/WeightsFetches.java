@@ -7,7 +7,7 @@ import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
-import io.trainyard.node.master.WeightsReadiness;
+import io.trainyard.node.master.dispatch.WeightsReadiness;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.weights.WeightsFetch.Cause;
 import io.trainyard.node.weights.WeightsFetch.Status;

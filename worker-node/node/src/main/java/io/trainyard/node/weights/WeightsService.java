@@ -7,7 +7,7 @@ import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.engine.encoder.WeightsSource;
-import io.trainyard.node.master.WeightsReadiness;
+import io.trainyard.node.master.dispatch.WeightsReadiness;
 import io.trainyard.node.service.Encoders;
 import io.trainyard.node.weights.WeightsFetch.Cause;
 import io.trainyard.node.weights.WeightsFetch.Status;

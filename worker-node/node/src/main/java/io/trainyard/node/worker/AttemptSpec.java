@@ -34,7 +34,7 @@ public record AttemptSpec(
     @Nullable RunError failure,
     @Nullable Estimate earlier) {
 
-  AttemptSpec(
+  public AttemptSpec(
       String runId,
       int attempt,
       RunSpec spec,

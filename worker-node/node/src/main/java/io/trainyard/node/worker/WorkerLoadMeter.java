@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Measures what this process uses, at most once a second. Not thread-safe. */
-final class WorkerLoadMeter {
+public final class WorkerLoadMeter {
   private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long MEGABYTE = 1_000_000;
 
@@ -22,7 +22,7 @@ final class WorkerLoadMeter {
    *
    * @param now monotonic nanoseconds
    */
-  WorkerLoad measure(long now) {
+  public WorkerLoad measure(long now) {
     WorkerLoad known = last;
     if (known == null || now - measuredAt >= INTERVAL_NANOS) {
       double processors = Math.max(0, system.getProcessCpuLoad());

@@ -11,6 +11,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.node.cache.BlobCache;
+import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobStore;
@@ -37,15 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The service of datasets on empty embedded stores, with a real Redis as their cache. */
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
-abstract class DatasetsServiceFixture {
-  @TempDir Path folder;
+public abstract class DatasetsServiceFixture {
+  @TempDir public Path folder;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final List<String> users = new ArrayList<>();
   @AutoClose final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
-  BlobStore blobs;
-  DatasetCatalog catalog;
-  DatasetsService datasets;
+  public BlobStore blobs;
+  public DatasetCatalog catalog;
+  public DatasetsService datasets;
 
   @BeforeEach
   void connect(RealServices services) {
@@ -103,7 +104,7 @@ abstract class DatasetsServiceFixture {
     }
   }
 
-  DatasetUpload upload(String name, int items, long seed) throws IOException {
+  public DatasetUpload upload(String name, int items, long seed) throws IOException {
     return new DatasetUpload(
         name,
         new DatasetUpload.Content.Idx(
@@ -119,7 +120,7 @@ abstract class DatasetsServiceFixture {
     return (DatasetUpload.Content.Idx) upload.content();
   }
 
-  long blobRecords() {
+  public long blobRecords() {
     return blobs.all().size();
   }
 
@@ -127,7 +128,7 @@ abstract class DatasetsServiceFixture {
     return stores.blobFiles().size();
   }
 
-  static void assertCode(
+  public static void assertCode(
       ErrorCode code, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(

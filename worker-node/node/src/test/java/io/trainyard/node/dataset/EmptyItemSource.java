@@ -5,7 +5,7 @@ import io.trainyard.data.item.ItemShape;
 import java.nio.ByteBuffer;
 
 /** A source without items. */
-record EmptyItemSource() implements IndexedItems {
+public record EmptyItemSource() implements IndexedItems {
   @Override
   public long items() {
     return 0;

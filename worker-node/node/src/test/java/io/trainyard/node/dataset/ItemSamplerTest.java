@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.node.dataset.loading.CachedChunkSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

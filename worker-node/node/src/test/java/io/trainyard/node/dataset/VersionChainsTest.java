@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.node.dataset.version.VersionChains;
 import io.trainyard.store.table.DatasetTable;
 import java.util.List;
 import java.util.Map;

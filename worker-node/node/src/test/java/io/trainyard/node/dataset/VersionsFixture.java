@@ -16,6 +16,10 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
+import io.trainyard.node.dataset.upload.StagingConfig;
+import io.trainyard.node.dataset.upload.UploadParser;
+import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.dataset.version.VersionMaker;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
@@ -50,14 +54,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Versions of one dataset with their blobs in memory. Each is checked as an import checks it. */
 @SuppressWarnings("NullAway.Init")
-abstract class VersionsFixture {
+public abstract class VersionsFixture {
   @TempDir Path folder;
   final Map<String, byte[]> blobs = new ConcurrentHashMap<>();
-  final List<DatasetView> versions = new ArrayList<>();
+  public final List<DatasetView> versions = new ArrayList<>();
   private final Map<String, DatasetManifest> manifests = new HashMap<>();
-  List<String> notes = List.of();
+  public List<String> notes = List.of();
 
-  StoredItems store(UploadedFile file, Map<String, String> options) throws IOException {
+  public StoredItems store(UploadedFile file, Map<String, String> options) throws IOException {
     Content content =
         file.name().endsWith(".zip")
             ? new Content.Pictures(file, null)
@@ -74,7 +78,7 @@ abstract class VersionsFixture {
   }
 
   /** Applies changes that were made to a version, from 1, onto the newest. */
-  Optional<VersionMaker.Made> make(int base, VersionRequest request, UploadedFile... files)
+  public Optional<VersionMaker.Made> make(int base, VersionRequest request, UploadedFile... files)
       throws IOException {
     try (ParallelChunkWriter writer = new ParallelChunkWriter(this::put)) {
       return new VersionMaker(id -> Objects.requireNonNull(manifests.get(id)), this::blob)
@@ -93,16 +97,16 @@ abstract class VersionsFixture {
     return publish(made.packed(), made.details());
   }
 
-  StoredItems change(VersionRequest request, UploadedFile... files) throws IOException {
+  public StoredItems change(VersionRequest request, UploadedFile... files) throws IOException {
     return onto(versions.size(), request, files);
   }
 
-  VersionChain newest() {
+  public VersionChain newest() {
     return VersionChain.find(versions.get(versions.size() - 1).id(), this::manifest, this::blob)
         .orElseThrow();
   }
 
-  void removeOldest() {
+  public void removeOldest() {
     manifests.remove(versions.remove(0).id());
   }
 
@@ -111,7 +115,7 @@ abstract class VersionsFixture {
         .orElseThrow(() -> new TrainyardException(ErrorCode.DATASET_NOT_FOUND, id));
   }
 
-  VersionChanges changes() {
+  public VersionChanges changes() {
     return Objects.requireNonNull(versions.get(versions.size() - 1).version()).changes();
   }
 
@@ -126,7 +130,7 @@ abstract class VersionsFixture {
     return new StoredItems(manifest, this::blob);
   }
 
-  static DatasetView view(String id, String name, @Nullable VersionInfo version) {
+  public static DatasetView view(String id, String name, @Nullable VersionInfo version) {
     return new DatasetView(
         id,
         name,
@@ -182,7 +186,7 @@ abstract class VersionsFixture {
     return new UploadedFile(Files.write(scratch().resolve("part"), content), name);
   }
 
-  UploadedFile text(String name, String content) throws IOException {
+  public UploadedFile text(String name, String content) throws IOException {
     return file(name, content.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -198,7 +202,7 @@ abstract class VersionsFixture {
   }
 
   /** Rows with the columns x, y and label; row n is on line n + 2. */
-  static String table(int rows, IntFunction<String> label) {
+  public static String table(int rows, IntFunction<String> label) {
     Random random = new Random(1);
     return IntStream.range(0, rows)
         .mapToObj(
@@ -212,13 +216,13 @@ abstract class VersionsFixture {
   }
 
   /** 90 rows of the classes ant, bee and cat in turn. */
-  StoredItems storeAnimals() throws IOException {
+  public StoredItems storeAnimals() throws IOException {
     return store(
         text("a.csv", table(90, row -> List.of("ant", "bee", "cat").get(row % 3))), Map.of());
   }
 
   /** The labels by origin, such as "a/1.png", "7" for a line, or "more.csv2". */
-  static Map<String, String> labels(StoredItems items) throws IOException {
+  public static Map<String, String> labels(StoredItems items) throws IOException {
     Map<String, String> labels = new HashMap<>();
     items.forEachOrigin(
         (at, origin) ->
@@ -226,27 +230,28 @@ abstract class VersionsFixture {
     return labels;
   }
 
-  static Correction line(long line, String action, @Nullable String label) {
+  public static Correction line(long line, String action, @Nullable String label) {
     return new Correction(null, null, null, line, action, label);
   }
 
-  static VersionRequest correct(Correction... corrections) {
+  public static VersionRequest correct(Correction... corrections) {
     return new VersionRequest(List.of(corrections), null, null, null, null);
   }
 
-  static VersionRequest rename(Map<String, String> classes) {
+  public static VersionRequest rename(Map<String, String> classes) {
     return new VersionRequest(null, classes, null, null, null);
   }
 
-  static VersionRequest add(Addition... additions) {
+  public static VersionRequest add(Addition... additions) {
     return new VersionRequest(null, null, List.of(additions), null, null);
   }
 
-  static Addition part(int part, @Nullable String item, @Nullable String label) {
+  public static Addition part(int part, @Nullable String item, @Nullable String label) {
     return new Addition(part, item, null, null, label);
   }
 
-  static void assertRefused(ErrorCode code, String words, ThrowableAssert.ThrowingCallable call) {
+  public static void assertRefused(
+      ErrorCode code, String words, ThrowableAssert.ThrowingCallable call) {
     assertThatThrownBy(call)
         .hasMessageContaining(words)
         .isInstanceOfSatisfying(

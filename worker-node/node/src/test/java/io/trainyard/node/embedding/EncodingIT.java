@@ -9,7 +9,7 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.node.dataset.SplitChunks;
+import io.trainyard.node.dataset.loading.SplitChunks;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.JobBoard;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.AveragedNumbers;
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.Round;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;

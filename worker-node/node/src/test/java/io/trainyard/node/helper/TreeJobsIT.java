@@ -13,7 +13,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.testing.RealServices;

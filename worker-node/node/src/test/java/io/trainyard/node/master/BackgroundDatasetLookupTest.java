@@ -18,6 +18,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
+import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;

@@ -14,8 +14,8 @@ public final class InMemoryJournal implements Journal {
   public final RunScenario scenario = new RunScenario();
   public final List<JournalEvent> appended = new ArrayList<>();
   boolean unacknowledged;
-  boolean reachable = true;
-  boolean upgradeNeeded;
+  public boolean reachable = true;
+  public boolean upgradeNeeded;
 
   @Override
   public CompletableFuture<AppliedEvent> append(JournalEvent event) {

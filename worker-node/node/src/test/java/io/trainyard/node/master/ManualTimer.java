@@ -4,10 +4,10 @@ import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 
 /** A clock that only moves when a test advances it. */
-final class ManualTimer implements MonotonicTimer {
+public final class ManualTimer implements MonotonicTimer {
   private long now = -5_000_000_000L;
 
-  void pass(Duration time) {
+  public void pass(Duration time) {
     now += time.toNanos();
   }
 

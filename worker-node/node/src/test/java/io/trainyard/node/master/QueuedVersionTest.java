@@ -13,6 +13,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.node.choice.TrainingData;
+import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.RunScenario;
 import java.time.Instant;
 import java.util.List;

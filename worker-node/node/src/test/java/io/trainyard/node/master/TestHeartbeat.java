@@ -8,30 +8,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds heartbeats for tests. */
-record TestHeartbeat(Owner owner, long foldedOffset, int freeSlots, boolean lacksJournal) {
+public record TestHeartbeat(Owner owner, long foldedOffset, int freeSlots, boolean lacksJournal) {
 
   /** A heartbeat of a worker with one free slot. */
-  static TestHeartbeat of(Owner owner) {
+  public static TestHeartbeat of(Owner owner) {
     return new TestHeartbeat(owner, owner.incarnation(), 1, false);
   }
 
-  TestHeartbeat appliedTo(long offset) {
+  public TestHeartbeat appliedTo(long offset) {
     return new TestHeartbeat(owner, offset, freeSlots, lacksJournal);
   }
 
-  TestHeartbeat busy() {
+  public TestHeartbeat busy() {
     return new TestHeartbeat(owner, foldedOffset, 0, lacksJournal);
   }
 
-  TestHeartbeat withoutJournal(boolean without) {
+  public TestHeartbeat withoutJournal(boolean without) {
     return new TestHeartbeat(owner, foldedOffset, freeSlots, without);
   }
 
-  Heartbeat.OfWorker build() {
+  public Heartbeat.OfWorker build() {
     return build(null, List.of());
   }
 
-  Heartbeat.OfWorker training(RunProgress run) {
+  public Heartbeat.OfWorker training(RunProgress run) {
     return build(null, List.of(run));
   }
 

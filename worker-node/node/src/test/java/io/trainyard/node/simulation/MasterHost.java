@@ -2,10 +2,10 @@ package io.trainyard.node.simulation;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.node.master.DatasetReadiness;
-import io.trainyard.node.master.MasterCore;
-import io.trainyard.node.master.MasterDependencies;
-import io.trainyard.node.master.WeightsReadiness;
+import io.trainyard.node.master.dispatch.DatasetReadiness;
+import io.trainyard.node.master.dispatch.MasterCore;
+import io.trainyard.node.master.dispatch.MasterDependencies;
+import io.trainyard.node.master.dispatch.WeightsReadiness;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;

@@ -1,6 +1,6 @@
 package io.trainyard.node.simulation;
 
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.node.helper.CurrentHelp;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.HelperSession;

@@ -7,7 +7,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
 import io.trainyard.node.helper.SharedData;

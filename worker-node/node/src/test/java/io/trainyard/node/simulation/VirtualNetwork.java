@@ -3,7 +3,7 @@ package io.trainyard.node.simulation;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.Round;
+import io.trainyard.engine.train.parallel.Round;
 
 /**
  * A network of three numbers, which are different after each different way of learning. They have

@@ -1,7 +1,7 @@
 package io.trainyard.node.simulation;
 
-import io.trainyard.engine.train.Round;
-import io.trainyard.engine.train.ShareLearner;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareLearner;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -12,7 +12,7 @@ import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.EncoderView.State;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.download.ScriptedServer;
-import io.trainyard.node.master.WeightsReadiness.Answer;
+import io.trainyard.node.master.dispatch.WeightsReadiness.Answer;
 import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.nio.file.Files;

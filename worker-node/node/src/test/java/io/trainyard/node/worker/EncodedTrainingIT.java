@@ -12,6 +12,8 @@ import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
+import io.trainyard.node.worker.training.EngineTrainingBackend;
+import io.trainyard.node.worker.training.RecordingSessionListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

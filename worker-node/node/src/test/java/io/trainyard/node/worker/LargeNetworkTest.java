@@ -2,6 +2,7 @@ package io.trainyard.node.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.node.worker.training.LargeNetworkMain;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

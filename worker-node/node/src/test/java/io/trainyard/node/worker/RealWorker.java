@@ -5,13 +5,14 @@ import io.trainyard.contract.download.Downloader;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
-import io.trainyard.node.dataset.DatasetLoader;
-import io.trainyard.node.dataset.DatasetMemoryLimits;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.MnistFinder;
-import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
+import io.trainyard.node.dataset.loading.DatasetLoader;
+import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
+import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.node.worker.training.EngineTrainingBackend;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.embedded.EmbeddedStores;
@@ -25,15 +26,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Gives a test what a worker's trainings need, with embedded stores. */
-final class RealWorker {
+public final class RealWorker {
   private RealWorker() {}
 
-  interface Use {
+  public interface Use {
     void run(EngineTrainingBackend.TrainingResources resources, DatasetsService datasets)
         throws Exception;
   }
 
-  static void run(Path folder, Use test) throws Exception {
+  public static void run(Path folder, Use test) throws Exception {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     ExecutorService background = Executors.newSingleThreadExecutor();
     try (Stores stores = EmbeddedStores.open(folder.resolve("store"), Clock.systemUTC(), meters);

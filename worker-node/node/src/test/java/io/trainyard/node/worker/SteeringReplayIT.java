@@ -19,6 +19,8 @@ import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
+import io.trainyard.node.worker.training.EngineTrainingBackend;
+import io.trainyard.node.worker.training.RecordingSessionListener;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

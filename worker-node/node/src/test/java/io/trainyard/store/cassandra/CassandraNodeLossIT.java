@@ -16,6 +16,7 @@ import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.table.RunHistory;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.CassandraTestPair;

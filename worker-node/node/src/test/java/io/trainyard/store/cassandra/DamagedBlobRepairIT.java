@@ -18,6 +18,7 @@ import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.cassandra.BlobPartTable.StoredPart;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.table.DatasetTable;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.CassandraTestPair;

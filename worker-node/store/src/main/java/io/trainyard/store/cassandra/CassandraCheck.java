@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.store.HealthCheck;
 import io.trainyard.store.cassandra.ReplicationReport.Summary;
+import io.trainyard.store.cassandra.session.CassandraRingState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

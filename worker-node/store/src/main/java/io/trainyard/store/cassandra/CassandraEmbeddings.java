@@ -4,6 +4,8 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.trainyard.store.blob.EmbeddingKey;
 import io.trainyard.store.blob.EmbeddingRows;
+import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.SlowStoreRetry;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

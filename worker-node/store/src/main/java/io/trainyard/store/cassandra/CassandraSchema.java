@@ -8,6 +8,9 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.CassandraSettings;
+import io.trainyard.store.cassandra.session.TableCreationWaiter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * each table is derived from its name, so that two masters that create it at once create the same
  * one.
  */
-final class CassandraSchema {
-  static final String KEYSPACE = "trainyard";
+public final class CassandraSchema {
+  public static final String KEYSPACE = "trainyard";
 
   private static final Logger log = LoggerFactory.getLogger(CassandraSchema.class);
 
@@ -53,7 +56,7 @@ final class CassandraSchema {
   private final CqlSession session;
   private final CassandraSettings settings;
 
-  CassandraSchema(CqlSession session, CassandraSettings settings) {
+  public CassandraSchema(CqlSession session, CassandraSettings settings) {
     this.session = session;
     this.settings = settings;
   }
@@ -73,7 +76,7 @@ final class CassandraSchema {
   }
 
   /** Creates missing tables, and then waits until every node that keeps copies knows them. */
-  void create(TableCreationWaiter tableListener) {
+  public void create(TableCreationWaiter tableListener) {
     checkFormat();
     upgradeBlobCompaction();
     if (missingTables().isEmpty()) {
@@ -195,7 +198,7 @@ final class CassandraSchema {
                                 table.getOptions().get(CqlIdentifier.fromInternal("comment")))));
   }
 
-  List<String> missingTables() {
+  public List<String> missingTables() {
     Map<String, String> tables = tables();
     return session
         .getMetadata()
@@ -207,7 +210,7 @@ final class CassandraSchema {
   }
 
   /** Waits for all tables; throws NOT_READY after the timeout, UPGRADE_NEEDED for newer ones. */
-  void awaitSchema(TableCreationWaiter tableListener, Duration timeout) {
+  public void awaitSchema(TableCreationWaiter tableListener, Duration timeout) {
     if (!missingTables().isEmpty()) {
       log.info("Waiting for the master to create the Cassandra schema");
     }

@@ -1,5 +1,7 @@
 package io.trainyard.store.cassandra;
 
+import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.SlowStoreRetry;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,7 +1,9 @@
 package io.trainyard.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.trainyard.store.cassandra.ConsistencyFallback.QuorumResult;
+import io.trainyard.store.cassandra.session.CassandraRingState;
+import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

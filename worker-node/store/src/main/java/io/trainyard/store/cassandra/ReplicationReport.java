@@ -3,6 +3,8 @@ package io.trainyard.store.cassandra;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.cassandra.RepairMarks.Kind;
 import io.trainyard.store.cassandra.RepairMarks.Mark;
+import io.trainyard.store.cassandra.session.CassandraRingState;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import java.util.List;
 
 /** Reports how many blobs are under-replicated or lost. Blocking. Safe for use by any thread. */

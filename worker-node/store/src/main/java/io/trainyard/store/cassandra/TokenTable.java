@@ -3,6 +3,7 @@ package io.trainyard.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.token.TokenView;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.table.StoredJson;
 import io.trainyard.store.table.TokenStore;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.trainyard.store.cluster;
 
-import io.trainyard.store.cassandra.CassandraSettings;
+import io.trainyard.store.cassandra.session.CassandraSettings;
 import io.trainyard.store.kafka.KafkaClients;
 import io.trainyard.store.redis.RedisSettings;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.testing.CassandraTables;
 import java.util.Map;
 import java.util.Objects;

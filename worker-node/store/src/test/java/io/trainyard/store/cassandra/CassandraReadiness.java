@@ -3,6 +3,7 @@ package io.trainyard.store.cassandra;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.NoNodeAvailableException;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.store.cassandra.session.SlowStoreRetry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -7,6 +7,7 @@ import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.UnixSignals;

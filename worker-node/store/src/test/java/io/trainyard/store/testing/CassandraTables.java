@@ -7,7 +7,7 @@ import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.cassandra.CassandraBlobs;
 import io.trainyard.store.cassandra.CassandraEmbeddings;
-import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;

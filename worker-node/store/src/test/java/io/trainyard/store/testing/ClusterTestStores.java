@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.cassandra.CassandraSession;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cluster.ClusterSettings;
 import io.trainyard.store.cluster.ClusterStores;
 import io.trainyard.store.log.Partition;

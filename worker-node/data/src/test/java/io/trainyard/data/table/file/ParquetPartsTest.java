@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.series.folder.TableArchive;
+import io.trainyard.data.recording.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.table.TableRows;
+import io.trainyard.data.table.predict.TableRows;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

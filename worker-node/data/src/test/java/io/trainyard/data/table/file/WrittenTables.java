@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * if TRAINYARD_TEST_REQUIRE_WEIGHTS is set.
  */
 public final class WrittenTables {
-  private static final String SCRIPT = "../../infra/pytorch-benchmark/table_files.py";
+  private static final String SCRIPT = "../../infra/benchmarks/table_files.py";
 
   private WrittenTables() {}
 
@@ -30,8 +30,7 @@ public final class WrittenTables {
         settings.getOrDefault(
             "TRAINYARD_TEST_PYTHON", cache + "/trainyard/pytorch-benchmark/bin/python");
     boolean required = settings.containsKey("TRAINYARD_TEST_REQUIRE_WEIGHTS");
-    String needs =
-        "needs " + python + " with the packages that infra/pytorch-benchmark/check installs";
+    String needs = "needs " + python + " with the packages that infra/benchmarks/check installs";
     assumeTrue(required || Files.isExecutable(Path.of(python)), needs);
 
     Path folder = Files.createDirectory(parent.resolve(kind));

@@ -3,7 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.node.dataset.TestChunks;
+import io.trainyard.node.dataset.loading.TestChunks;
 import io.trainyard.node.embedding.EncodingJob;
 import io.trainyard.node.embedding.StoredEmbeddings;
 import io.trainyard.store.blob.EmbeddingTable;

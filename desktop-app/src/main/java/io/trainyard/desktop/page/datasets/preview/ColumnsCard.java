@@ -1,0 +1,99 @@
+package io.trainyard.desktop.page.datasets.preview;
+
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The columns of an uploaded table. The user can change what becomes of each. */
+final class ColumnsCard {
+  private static final double ROW_HEIGHT = 37;
+  private static final double REASON_HEIGHT = 20;
+  private static final double MAX_HEIGHT = 480;
+
+  private final UploadPreviewViewModel viewModel;
+  private final Translations texts;
+  private final ListView<ColumnPreview> list = new ListView<>();
+  private final TitledCard card;
+
+  ColumnsCard(UploadPreviewViewModel viewModel, Translations texts) {
+    this.viewModel = viewModel;
+    this.texts = texts;
+    ColumnTexts columnTexts = new ColumnTexts(texts);
+    list.setCellFactory(view -> new ColumnRow(viewModel, columnTexts));
+    list.setAccessibleText(texts.get("datasets.columns"));
+    list.setId("columns");
+    list.getStyleClass().add("column-list");
+    VBox.setVgrow(list, Priority.ALWAYS);
+    card = new TitledCard(texts.get("datasets.columns"), headings(), list);
+    card.getStyleClass().add("columns-card");
+    card.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
+    VBox.setVgrow(card, Priority.ALWAYS);
+    viewModel.error().addListener((o, before, now) -> list.refresh());
+    card.setMinHeight(VBox.USE_PREF_SIZE);
+    viewModel.busy().addListener((o, before, now) -> showNote());
+  }
+
+  private Node headings() {
+    Label name = LabelFactory.caption(texts.get("datasets.heading.column"));
+    ColumnRow.setWidth(name, ColumnRow.NAME_WIDTH);
+    Label use = LabelFactory.caption(texts.get("datasets.heading.use"));
+    ColumnRow.setWidth(use, ColumnRow.USE_WIDTH);
+    Label values = LabelFactory.caption(texts.get("datasets.heading.values"));
+    Label gaps = LabelFactory.caption(texts.get("datasets.heading.gaps"));
+    ColumnRow.setWidth(gaps, ColumnRow.GAPS_WIDTH);
+    gaps.setAlignment(Pos.CENTER_RIGHT);
+    HBox line = LabelFactory.line(10, name, use, values, LabelFactory.spacer(), gaps);
+    line.getStyleClass().add("column-headings");
+    return line;
+  }
+
+  private void keyPressed(KeyEvent event) {
+    if (event.getCode() == KeyCode.Z && event.isShortcutDown()) {
+      viewModel.undo();
+      event.consume();
+    }
+  }
+
+  Node node() {
+    return card;
+  }
+
+  void show(StagedUpload upload) {
+    List<ColumnPreview> columns = upload.preview().tableColumns();
+    if (!list.getItems().equals(columns)) {
+      list.getItems().setAll(columns);
+      long reasons = columns.stream().filter(column -> column.reason() != null).count();
+      list.setPrefHeight(
+          Math.min(MAX_HEIGHT, ROW_HEIGHT * columns.size() + REASON_HEIGHT * reasons + 4));
+    }
+    showNote();
+  }
+
+  private void showNote() {
+    List<ColumnPreview> columns = list.getItems();
+    long learned =
+        columns.stream()
+            .filter(column -> column.use() != ColumnUse.LEFT_OUT)
+            .filter(column -> column.use() != ColumnUse.CLASS)
+            .count();
+    card.note()
+        .setText(
+            viewModel.busy().get()
+                ? texts.get("datasets.reading.now")
+                : texts.get("datasets.learned", learned, columns.size()));
+  }
+}

@@ -1,0 +1,163 @@
+package io.trainyard.desktop.page.datasets.preview;
+
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.desktop.control.ChoiceNames;
+import io.trainyard.desktop.control.FieldCommit;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
+import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which column of an uploaded table is predicted, and whether as classes, as a number, as tags or
+ * for the next steps.
+ */
+final class LabelChoice {
+  private static final double COLUMN_WIDTH = 220;
+  private static final int STEPS_DIGITS = 4;
+
+  private final UploadPreviewViewModel viewModel;
+  private final Translations texts;
+  private final ComboBox<String> column = new ComboBox<>();
+  private final ComboBox<Answer> kind = new ComboBox<>();
+  private final TextField steps = new TextField();
+  private final HBox stepsLine;
+  private final HBox node;
+  private boolean showing;
+
+  /** An entry of the second box. Without a kind, it is the forecast. */
+  private record Answer(@Nullable LabelKind kind, String text) {}
+
+  LabelChoice(UploadPreviewViewModel viewModel, Translations texts) {
+    this.viewModel = viewModel;
+    this.texts = texts;
+    column.setId("label-column");
+    column.setAccessibleText(texts.get("datasets.classTitle"));
+    column.setPrefWidth(COLUMN_WIDTH);
+    column.valueProperty().addListener((o, before, now) -> chosen());
+    kind.setId("label-kind");
+    kind.setAccessibleText(texts.get("datasets.predict.kind"));
+    kind.setConverter(new ChoiceNames<>(Answer::text));
+    kind.setMinWidth(ComboBox.USE_PREF_SIZE);
+    kind.valueProperty().addListener((o, before, now) -> chosen());
+    stepsLine = stepsLine();
+    node = LabelFactory.line(8, column, kind, stepsLine);
+    node.managedProperty().bind(node.visibleProperty());
+    // A refused choice gives way to what the preview has.
+    viewModel.busy().addListener((o, before, now) -> showUnlessBusy());
+    viewModel.upload().addListener((o, before, now) -> show());
+    show();
+  }
+
+  private HBox stepsLine() {
+    Label name = LabelFactory.muted(texts.get("datasets.predict.steps"));
+    name.setLabelFor(steps);
+    steps.setId("horizon");
+    steps.setAccessibleText(name.getText());
+    steps.setPrefColumnCount(STEPS_DIGITS);
+    FieldCommit.install(steps, this::stepsTyped);
+    HBox line = LabelFactory.line(8, name, steps);
+    line.managedProperty().bind(line.visibleProperty());
+    return line;
+  }
+
+  Node node() {
+    return node;
+  }
+
+  private @Nullable UploadPreview preview() {
+    return viewModel.upload().get().map(StagedUpload::preview).orElse(null);
+  }
+
+  private void showUnlessBusy() {
+    if (!viewModel.busy().get()) {
+      show();
+    }
+  }
+
+  private void show() {
+    UploadPreview preview = preview();
+    if (preview == null) {
+      return;
+    }
+    showing = true;
+    List<String> names = preview.tableColumns().stream().map(ColumnPreview::name).toList();
+    node.setVisible(!names.isEmpty());
+    if (!column.getItems().equals(names)) {
+      column.getItems().setAll(names);
+    }
+    column.setValue(ColumnChoice.classColumn(preview));
+    List<Answer> answers = answers(preview);
+    if (!kind.getItems().equals(answers)) {
+      kind.getItems().setAll(answers);
+    }
+    answers.stream().filter(one -> one.kind() == kindOf(preview)).forEach(kind::setValue);
+    Horizon horizon = preview.horizon();
+    stepsLine.setVisible(horizon != null);
+    steps.setText(horizon == null ? "" : Integer.toString(horizon.steps()));
+    showing = false;
+  }
+
+  private List<Answer> answers(UploadPreview preview) {
+    List<Answer> answers = new ArrayList<>();
+    // A table of times and one number can only be forecast.
+    if (preview.horizon() == null
+        || (preview.tableColumns().size() > 2 && !ForecastChoice.isStacked(preview))) {
+      for (LabelKind one : LabelKind.values()) {
+        answers.add(new Answer(one, texts.get("datasets.predict." + one.word())));
+      }
+    }
+    ForecastChoice.offered(preview)
+        .map(new EstimateTexts(texts).verdict()::next)
+        .ifPresent(next -> answers.add(new Answer(null, texts.get("datasets.predict.next", next))));
+    return answers;
+  }
+
+  private static @Nullable LabelKind kindOf(UploadPreview preview) {
+    if (preview.horizon() != null) {
+      return null;
+    }
+    return ColumnChoice.kindOf(preview);
+  }
+
+  private void chosen() {
+    UploadPreview preview = preview();
+    if (showing || preview == null || kind.getValue() == null) {
+      return;
+    }
+    LabelKind wanted = kind.getValue().kind();
+    // Counted rows have no label.
+    if (column.getValue() != null && !column.getValue().equals(ColumnChoice.classColumn(preview))) {
+      viewModel.predict(column.getValue());
+    } else if (wanted != null && wanted != kindOf(preview)) {
+      viewModel.predict(wanted);
+    } else if (wanted == null && preview.horizon() == null) {
+      ForecastChoice.offered(preview).ifPresent(horizon -> viewModel.forecast(horizon.steps()));
+    }
+  }
+
+  private void stepsTyped() {
+    UploadPreview preview = preview();
+    Horizon horizon = preview == null ? null : preview.horizon();
+    String typed = steps.getText().strip();
+    int wanted = typed.matches("[0-9]{1,9}") ? Integer.parseInt(typed) : 0;
+    if (horizon == null || wanted == 0) {
+      showUnlessBusy();
+    } else {
+      viewModel.forecast(Math.min(wanted, ForecastPreparation.MAX_HORIZON));
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.trainyard.desktop.page.datasets.preview;
+
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ProblemBox;
+import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.page.datasets.DatasetTexts;
+import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.stream.Collectors;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.material2.Material2MZ;
+
+/** Asks what to predict, and shows the warnings and faulty items of an upload. */
+final class QuestionCard extends VBox {
+  private static final int NAMED_CLASSES = 6;
+
+  private final DatasetTexts datasetTexts;
+  private final Translations texts;
+  private final Label answer = LabelFactory.wrapped("", "muted");
+  private final UploadWarnings warnings;
+  private final VBox faults = new VBox(4);
+
+  QuestionCard(UploadPreviewViewModel viewModel, DatasetTexts datasetTexts) {
+    this.datasetTexts = datasetTexts;
+    this.texts = datasetTexts.texts();
+    warnings = new UploadWarnings(viewModel, texts);
+    answer.managedProperty().bind(answer.visibleProperty());
+    faults.managedProperty().bind(faults.visibleProperty());
+    Label question = LabelFactory.wrapped(texts.get("datasets.classTitle"), "big-title");
+    question.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(question, Priority.ALWAYS);
+    Button undo = Buttons.of(Material2MZ.UNDO, texts.get("datasets.undo"), viewModel::undo);
+    undo.getStyleClass().addAll("small", "quiet");
+    undo.visibleProperty().bind(viewModel.undoable());
+    undo.managedProperty().bind(undo.visibleProperty());
+    getChildren()
+        .addAll(
+            LabelFactory.line(8, question, undo),
+            new LabelChoice(viewModel, texts).node(),
+            answer,
+            warnings,
+            faults);
+    getStyleClass().add("card");
+    setMinHeight(USE_PREF_SIZE);
+  }
+
+  void show(UploadPreview preview) {
+    NumberLabel number = preview.numberLabel();
+    answer.setText(number == null ? classes(preview) : datasetTexts.range(number));
+    // The label of a forecast is that of its examples, whose range is not in the table.
+    answer.setVisible(preview.horizon() == null);
+    warnings.show(preview);
+    faults.setVisible(preview.faults() > 0);
+    faults
+        .getChildren()
+        .setAll(
+            new ProblemBox(
+                StatusTone.WARNING,
+                datasetTexts.faultsTitle(preview),
+                texts.get("datasets.faultsHint")));
+    datasetTexts
+        .faults(preview)
+        .forEach(fault -> faults.getChildren().add(LabelFactory.wrapped(fault, "mono")));
+  }
+
+  private String classes(UploadPreview preview) {
+    List<ClassCount> classes = preview.balance();
+    String names =
+        classes.stream()
+            .limit(NAMED_CLASSES)
+            .map(ClassCount::name)
+            .collect(Collectors.joining(", "));
+    int more = classes.size() - NAMED_CLASSES;
+    return texts.get(
+        preview.tagLabel() == null ? "datasets.oneOf" : "datasets.anyOf",
+        classes.size(),
+        more > 0 ? texts.get("datasets.moreValues", names, more) : names);
+  }
+}

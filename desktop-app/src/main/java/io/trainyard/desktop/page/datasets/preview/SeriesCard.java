@@ -1,0 +1,190 @@
+package io.trainyard.desktop.page.datasets.preview;
+
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
+import io.trainyard.contract.dataset.ReadingOptions.Every;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.SeriesPreview;
+import io.trainyard.contract.forecast.SeriesPreview.Sample;
+import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.internal.text.ReadingSentence;
+import io.trainyard.desktop.chart.ForecastPlot;
+import io.trainyard.desktop.control.ChoiceNames;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.ActiveTheme;
+import java.text.Collator;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.collections.FXCollections;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** The series that the rows of an upload became, and the choices that change them. */
+final class SeriesCard extends VBox {
+  private static final double PLOT_HEIGHT = 170;
+  private static final double COUNTRY_WIDTH = 150;
+
+  private final UploadPreviewViewModel viewModel;
+  private final Translations texts;
+  private final Label sentence = LabelFactory.wrapped("", "card-title");
+  private final Label refusal = LabelFactory.wrapped("", "danger-text");
+  private final ComboBox<Sample> sample = new ComboBox<>();
+  private final CheckBox keepPartial;
+  private final FlowPane choices = new FlowPane(12, 8);
+  private final Map<ComboBox<String>, Function<ReadingOptions, @Nullable String>> boxes =
+      new HashMap<>();
+  private boolean showing;
+  private boolean asked;
+
+  SeriesCard(UploadPreviewViewModel viewModel, Translations texts, ActiveTheme theme) {
+    this.viewModel = viewModel;
+    this.texts = texts;
+    keepPartial = new CheckBox(texts.get("datasets.series.keepPartial"));
+    keepPartial.setId("keepPartial");
+    keepPartial.setOnAction(event -> choose("keepPartial", keepPartial.isSelected() ? "true" : ""));
+    addChoice("every", Every.values(), ReadingOptions::every);
+    addChoice("combine", Combine.values(), ReadingOptions::combine);
+    addChoice("missing", Missing.values(), ReadingOptions::missing);
+    addCountries();
+    Label name = LabelFactory.muted(texts.get("result.forecast.series"));
+    name.setLabelFor(sample);
+    name.setMinWidth(USE_PREF_SIZE);
+    name.visibleProperty().bind(sample.visibleProperty());
+    sentence.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(sentence, Priority.ALWAYS);
+    getChildren()
+        .addAll(
+            LabelFactory.line(8, sentence, name, sample),
+            plot(theme),
+            choices,
+            keepPartial,
+            refusal);
+    Stream.of(this, name, sample, keepPartial, refusal)
+        .forEach(node -> node.managedProperty().bind(node.visibleProperty()));
+    getStyleClass().add("card");
+    setMinHeight(USE_PREF_SIZE);
+    viewModel.upload().addListener((o, before, now) -> show());
+    // A refused choice gives way to what the preview has.
+    viewModel.busy().addListener((o, before, now) -> show());
+    viewModel.error().addListener((o, before, now) -> showRefusal());
+    refusal.setVisible(false);
+    show();
+  }
+
+  private Node plot(ActiveTheme theme) {
+    ForecastPlot plot = new ForecastPlot(texts, theme);
+    plot.setMinHeight(PLOT_HEIGHT);
+    sample.setAccessibleText(texts.get("result.forecast.series"));
+    sample.setConverter(new ChoiceNames<>(Sample::name));
+    sample.setMinWidth(USE_PREF_SIZE);
+    sample
+        .valueProperty()
+        .addListener(
+            (o, before, now) -> {
+              if (now != null) {
+                ForecastChart chart =
+                    new ForecastChart(
+                        now.name(),
+                        now.times(),
+                        now.values(),
+                        new ForecastChart.Part(0, List.of()),
+                        List.of());
+                plot.show(new ForecastSketch(chart, 0, now.times().size(), List.of()));
+              }
+            });
+    return plot;
+  }
+
+  private void addChoice(
+      String field, Enum<?>[] values, Function<ReadingOptions, @Nullable Enum<?>> chosen) {
+    ComboBox<String> box = add(field, word -> texts.get("datasets.series." + field + "." + word));
+    Stream.of(values).map(ReadingOptions::word).forEach(box.getItems()::add);
+    boxes.put(box, options -> ReadingOptions.word(chosen.apply(options)));
+  }
+
+  private void addCountries() {
+    Function<String, String> name = code -> new Locale("", code).getDisplayCountry(texts.locale());
+    ComboBox<String> box = add("holidays", name);
+    Stream.of(Locale.getISOCountries())
+        .sorted(Comparator.comparing(name, Collator.getInstance(texts.locale())))
+        .forEach(box.getItems()::add);
+    box.setPrefWidth(COUNTRY_WIDTH);
+    boxes.put(box, ReadingOptions::holidays);
+  }
+
+  /** The first entry is empty, and takes the option back. */
+  private ComboBox<String> add(String field, Function<String, String> names) {
+    ComboBox<String> box = new ComboBox<>(FXCollections.observableArrayList(""));
+    String none =
+        texts.get(field.equals("holidays") ? "datasets.series.none" : "datasets.series.derived");
+    Label name = LabelFactory.caption(texts.get("datasets.series." + field));
+    name.setLabelFor(box);
+    box.setId(field);
+    box.setAccessibleText(name.getText());
+    box.setConverter(new ChoiceNames<>(value -> value.isEmpty() ? none : names.apply(value)));
+    box.valueProperty().addListener((o, before, now) -> chosenIn(box));
+    box.setOnHidden(event -> chosenIn(box));
+    choices.getChildren().add(new VBox(4, name, box));
+    return box;
+  }
+
+  /** The arrow keys pass many entries of an open list, and only the last one is meant. */
+  private void chosenIn(ComboBox<String> box) {
+    if (!showing && !box.isShowing() && !box.getValue().equals(box.getUserData())) {
+      box.setUserData(box.getValue());
+      choose(box.getId(), box.getValue());
+    }
+  }
+
+  private void choose(String field, String value) {
+    asked = true;
+    viewModel.read(field, value);
+  }
+
+  private void showRefusal() {
+    Optional<UploadPreviewViewModel.ControlError> error = viewModel.error().get();
+    refusal.setVisible(asked && error.isPresent());
+    error.ifPresent(one -> refusal.setText(one.text()));
+    asked &= error.isEmpty();
+  }
+
+  private void show() {
+    SeriesPreview series = viewModel.upload().get().map(one -> one.preview().series()).orElse(null);
+    setVisible(series != null);
+    if (series == null || viewModel.busy().get()) {
+      return;
+    }
+    showing = true;
+    sentence.setText(ReadingSentence.of(series.clauses(), texts.sentences()));
+    if (!sample.getItems().equals(series.samples())) {
+      sample.getItems().setAll(series.samples());
+      sample.getSelectionModel().selectFirst();
+    }
+    sample.setVisible(series.samples().size() > 1);
+    boxes.forEach(
+        (box, chosen) -> {
+          box.setValue(Objects.requireNonNullElse(chosen.apply(series.chosen()), ""));
+          box.setUserData(box.getValue());
+        });
+    keepPartial.setVisible(series.chosen().keepPartial() != null);
+    keepPartial.setSelected(Boolean.TRUE.equals(series.chosen().keepPartial()));
+    showing = false;
+  }
+}

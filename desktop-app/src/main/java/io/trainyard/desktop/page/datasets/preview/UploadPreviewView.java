@@ -1,0 +1,69 @@
+package io.trainyard.desktop.page.datasets.preview;
+
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.page.datasets.DatasetTexts;
+import io.trainyard.desktop.page.datasets.ItemsCards;
+import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
+import io.trainyard.desktop.theme.ActiveTheme;
+import java.util.List;
+import java.util.Objects;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/** What was understood of an upload: what to predict, its items, its columns and its name. */
+public final class UploadPreviewView {
+  private final DatasetTexts datasetTexts;
+  private final QuestionCard question;
+  private final ItemsCards items;
+  private final ColumnsCard columns;
+  private final UploadSaveCard save;
+  private final VBox node;
+
+  /**
+   * Creates the view.
+   *
+   * @param discard discards the upload
+   */
+  public UploadPreviewView(
+      UploadPreviewViewModel viewModel,
+      DatasetTexts datasetTexts,
+      ActiveTheme theme,
+      Runnable discard) {
+    this.datasetTexts = datasetTexts;
+    question = new QuestionCard(viewModel, datasetTexts);
+    items = new ItemsCards(datasetTexts.texts());
+    columns = new ColumnsCard(viewModel, datasetTexts.texts());
+    columns.node().managedProperty().bind(columns.node().visibleProperty());
+    save = new UploadSaveCard(viewModel, datasetTexts, discard);
+    Node series = new SeriesCard(viewModel, datasetTexts.texts(), theme);
+    node = new VBox(16, question, series, items, columns.node(), save.node());
+    viewModel.upload().addListener((o, before, now) -> now.ifPresent(this::show));
+    viewModel.upload().get().ifPresent(this::show);
+  }
+
+  public Node node() {
+    return node;
+  }
+
+  private void show(StagedUpload upload) {
+    UploadPreview preview = upload.preview();
+    String label =
+        Objects.requireNonNullElse(
+            ColumnChoice.classColumn(preview), datasetTexts.texts().get("datasets.label"));
+    question.show(preview);
+    items.setNote(
+        preview.horizon() == null
+            ? datasetTexts.facts(preview)
+            : datasetTexts.texts().get("datasets.latestValues"));
+    items.show(
+        preview.columns(),
+        preview.samples(),
+        label,
+        preview.numberLabel() == null ? preview.balance() : List.of(),
+        preview.tagLabel() != null);
+    columns.node().setVisible(!preview.tableColumns().isEmpty());
+    columns.show(upload);
+    save.show(upload);
+  }
+}

@@ -1,0 +1,121 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.localcluster.HomeLock;
+import io.trainyard.localcluster.LocalCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard down}: stops the cluster; its data stays. */
+@Command(name = "down", mixinStandardHelpOptions = true)
+public final class DownCommand implements Callable<Integer> {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(names = "--purge")
+  private boolean purge;
+
+  @Option(names = "--yes")
+  private boolean yes;
+
+  @Option(names = "--compose")
+  private boolean compose;
+
+  public DownCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  /** Stops the local cluster, whatever the environment says. */
+  public static DownCommand forLocalCluster(Console console) {
+    return new DownCommand(console, ChosenCluster.localCluster(console));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (compose || cluster.isCompose()) {
+      return stopContainers();
+    }
+    TrainyardHome home = console.home();
+    if (purge && Files.exists(home.joinedClusterFile())) {
+      throw new LocalClusterException(
+          "This computer has joined the cluster of another one, whose data only that computer can"
+              + " delete. To leave the cluster, type `trainyard leave`.");
+    }
+    if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home, cluster.kind()).describe())) {
+      return ExitCode.USAGE;
+    }
+    HomeLock starts = HomeLock.againstStarts(home);
+    try (starts) {
+      stop(home);
+      if (purge) {
+        purge(home);
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  private void purge(TrainyardHome home) throws IOException {
+    // Listed again, because a move may have renamed the folders meanwhile.
+    LocalClusterDataPurge purged = LocalClusterDataPurge.of(home, cluster.kind());
+    purged.deleteAll();
+    console.print(
+        purged.folders().isEmpty() && cluster.kind() != null
+            ? "The chosen mode has no data; nothing was deleted."
+            : "The data of the local cluster was deleted.");
+  }
+
+  private int stopContainers() throws Exception {
+    if (purge && !yes && !confirmPurge("all data of the cluster in containers")) {
+      return ExitCode.USAGE;
+    }
+    new ComposeCluster(console).down(purge);
+    return ExitCode.OK;
+  }
+
+  private boolean confirmPurge(String what) throws IOException {
+    if (!console.isTerminal()) {
+      console
+          .errorWriter()
+          .println("--purge deletes data; add --yes to confirm it without a terminal.");
+      return false;
+    }
+    return console.confirm("Permanently delete " + what + "?");
+  }
+
+  private void stop(TrainyardHome home) throws Exception {
+    LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(home));
+    if (!end.isNeeded()) {
+      int leftovers = LocalCluster.cleanUp(home);
+      console.print(
+          leftovers == 0
+              ? "The local cluster is not running."
+              : "Stopped processes that a crashed local cluster had left: " + leftovers + ".");
+      return;
+    }
+    boolean joined = Files.exists(home.joinedClusterFile());
+    boolean embedded =
+        Files.exists(LocalClusterFolder.of(home, Topology.embedded()).startedProcessesFile());
+    String what = joined ? "this computer's workers" : LocalClusterStatusPrinter.name(embedded);
+    console.print("Stopping " + what + " ...");
+    end.shutDown();
+    LocalCluster.cleanUp(home);
+    console.print(
+        joined
+            ? "This computer's workers have stopped; the shared cluster goes on without them."
+            : "%s has stopped; its data stays in %s."
+                .formatted(embedded ? "The embedded mode" : "The local cluster", home.folder()));
+  }
+}

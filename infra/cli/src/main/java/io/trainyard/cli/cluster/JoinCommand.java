@@ -1,0 +1,145 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
+import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.sharing.ComputerName;
+import io.trainyard.localcluster.sharing.GatewayAddress;
+import io.trainyard.localcluster.sharing.GatewayClient;
+import io.trainyard.localcluster.sharing.JoinToken;
+import io.trainyard.localcluster.sharing.JoinedCluster;
+import io.trainyard.localcluster.sharing.JoinedHome;
+import io.trainyard.localcluster.sharing.Membership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard join}: starts workers here for the cluster of another computer. */
+@Command(name = "join", mixinStandardHelpOptions = true)
+public final class JoinCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "ADDRESS", descriptionKey = "address")
+  private String address = "";
+
+  @Parameters(index = "1..*", arity = "0..*", paramLabel = "TOKEN", descriptionKey = "token")
+  private List<String> token = List.of();
+
+  @Option(names = "--workers", paramLabel = "N")
+  private @Nullable Integer workers;
+
+  @Option(names = "--threads", paramLabel = "N")
+  private @Nullable Integer threads;
+
+  @Option(names = "--name")
+  private @Nullable String name;
+
+  public JoinCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    GatewayAddress gateway = GatewayAddress.parse(address);
+    TrainyardHome own = console.ownHome();
+    JoinedHome joined = new JoinedHome(own);
+    if (workers != null && workers < 1) {
+      throw new UsageException("--workers must be at least 1.");
+    }
+    // Before the token is used up, because all three can be refused.
+    Topology topology = Topology.joined(workers == null ? Topology.standard().workers() : workers);
+    ThreadLimit limit = threads == null ? null : new ThreadLimit(threads);
+    RequestedPorts ports =
+        RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", ""));
+    if (joined.exists()) {
+      move(joined, gateway);
+      return start(topology, ports, limit);
+    }
+    if (token.isEmpty()) {
+      throw new UsageException(
+          "The token is missing; copy the whole line that `trainyard up --share` printed.");
+    }
+    refuseIfInUse(own);
+    joined.checkSpace();
+    JoinToken parsed = JoinToken.parse(typedToken());
+    Membership membership =
+        gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
+    new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
+    joined.create(
+        new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
+    return start(topology, ports, limit);
+  }
+
+  /** An idle embedded mode is no obstacle: merely opening the window starts it. */
+  private static void refuseIfInUse(TrainyardHome own) throws IOException {
+    Optional<LocalClusterStatus> running = new SupervisorClient(own).status();
+    if (running.isPresent() && !running.get().isEmbedded()) {
+      throw new LocalClusterException(
+          "A local cluster is running; stop it with `trainyard down` before you join another one.");
+    }
+    if (running.isPresent()
+        && Files.exists(LocalClusterFolder.of(own, Topology.embedded()).demandFile())) {
+      throw new LocalClusterException(
+          "The embedded mode is at work; wait, or stop it with `trainyard down` before you join.");
+    }
+  }
+
+  /** Updates the address of the cluster that this computer has already joined. */
+  private void move(JoinedHome joined, GatewayAddress gateway)
+      throws IOException, InterruptedException {
+    LocalClusterFolder folder = joined.folder();
+    JoinedCluster now = JoinedCluster.read(folder.joinedClusterFile());
+    if (!token.isEmpty() || now.address().equals(gateway.text())) {
+      throw new LocalClusterException(
+          "This computer has already joined the cluster at "
+              + now.address()
+              + "; `trainyard up` starts its workers, and `trainyard leave` leaves it.");
+    }
+    var unused =
+        gateway.call(
+            now.fingerprint(), (GatewayClient client) -> client.ping(now.membership().secret()));
+    now.at(gateway.host(), gateway.port()).write(folder.joinedClusterFile());
+  }
+
+  private Integer start(Topology topology, RequestedPorts ports, @Nullable ThreadLimit limit)
+      throws IOException, InterruptedException {
+    TrainyardHome home = console.home();
+    SupervisorOptions wanted =
+        SupervisorOptions.of(home, topology, ports)
+            .withThreads(limit)
+            .withExtraWorkers(workers == null);
+    LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
+    UpCommand.rejectOtherThreads(threads, ready);
+    new LocalClusterStatusPrinter(console).print(ready, false);
+    return ExitCode.OK;
+  }
+
+  private String typedToken() throws IOException {
+    String typed = String.join("", token);
+    if (!typed.equals("-")) {
+      return typed;
+    }
+    String line = console.input().readLine();
+    return line == null ? "" : line;
+  }
+
+  private String name() {
+    return name == null ? ComputerName.ofThisComputer(console.environment()) : name;
+  }
+}

@@ -1,0 +1,47 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.Console;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.LocalStart;
+import io.trainyard.localcluster.control.StartFailedException;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import java.io.IOException;
+import java.util.Map;
+
+/** Starts the embedded mode or the local cluster, and prints the progress. For one thread. */
+public final class LocalClusterStartup {
+  private final Console console;
+
+  public LocalClusterStartup(Console console) {
+    this.console = console;
+  }
+
+  /**
+   * Returns once it is ready, at once if it already was.
+   *
+   * @throws LocalClusterException if it could not be started; the last lines of the log are printed
+   *     first
+   */
+  public LocalClusterStatus awaitReady(SupervisorOptions wanted)
+      throws IOException, InterruptedException {
+    return awaitReady(wanted, Map.of());
+  }
+
+  /** The same, with default values for environment variables of a cluster that this call starts. */
+  public LocalClusterStatus awaitReady(SupervisorOptions wanted, Map<String, String> defaults)
+      throws IOException, InterruptedException {
+    StartProgressPrinter printer = new StartProgressPrinter(console);
+    Thread hook = new Thread(printer::interrupted, "background-hint");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      return new LocalStart(wanted, console.environment(), printer).awaitReady(defaults);
+    } catch (StartFailedException e) {
+      printer.clear();
+      e.excerpt().forEach(line -> console.errorWriter().println("  | " + line));
+      throw e;
+    } finally {
+      printer.clear();
+      Runtime.getRuntime().removeShutdownHook(hook);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.run.RunLookup;
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the master says about its cluster. It notices a service that hangs before the supervisor.
+ *
+ * @param runNames the names of the runs on workers, by id
+ */
+record MasterReport(ClusterView cluster, Map<String, String> runNames) {
+  private static final Logger LOG = LoggerFactory.getLogger(MasterReport.class);
+
+  /** Empty if the master does not answer. */
+  static Optional<MasterReport> fetch(URI master, TrainyardHome home) throws IOException {
+    try {
+      ClientConfig config = ClientConfig.of(List.of(master), home.token().secret());
+      TrainyardClient client = TrainyardClient.ofOwnCluster(config, home.tokenFile());
+      return Optional.of(
+          new MasterReport(client.cluster().view(), RunLookup.namesOnWorkers(client)));
+    } catch (TrainyardException e) {
+      LOG.atDebug().setCause(e).log("the master does not describe its cluster");
+      return Optional.empty();
+    }
+  }
+
+  /** The state of a process of the local cluster, as the control center shows it. */
+  String state(LocalClusterStatus status, ServiceStatus service) {
+    if (service.isUp() && cluster.lostWorkers().contains(service.name())) {
+      return "LOST";
+    }
+    return cluster.problems().stream()
+        .filter(check -> check.name().equals(service.kind().label()))
+        .flatMap(check -> status.faultOf(service, check).stream())
+        .map(Health.State::name)
+        .findFirst()
+        .orElse(service.state().name());
+  }
+
+  /** A line for each worker that trains or helps. */
+  List<String> activities() {
+    return cluster.workers().stream().filter(WorkerView::isUp).flatMap(this::activity).toList();
+  }
+
+  private Stream<String> activity(WorkerView worker) {
+    RunProgress own = worker.run();
+    String verb = own == null ? " helps with " : " is training ";
+    return Stream.ofNullable(own == null ? worker.helpedRunId() : own.runId())
+        .filter(runNames::containsKey)
+        .map(
+            id -> "  " + worker.workerId() + verb + Words.printable(runNames.getOrDefault(id, id)));
+  }
+
+  /** Empty if the cluster is up. */
+  List<String> problems() {
+    List<String> lines =
+        new ArrayList<>(MasterHealthClient.describe(cluster.overallState(), cluster.problems()));
+    cluster
+        .lostWorkers()
+        .forEach(worker -> lines.add("  " + worker + ": It is not responding, and gets no runs."));
+    return lines;
+  }
+}

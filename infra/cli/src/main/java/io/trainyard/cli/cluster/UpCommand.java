@@ -1,0 +1,178 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.ClusterKind;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
+import io.trainyard.localcluster.port.RequestedPorts;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard up}: starts the cluster unless it runs. */
+@Command(name = "up", mixinStandardHelpOptions = true)
+public final class UpCommand implements Callable<Integer> {
+  private static final String PORTS = "TRAINYARD_PORTS";
+
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(names = "--full")
+  private boolean full;
+
+  @Option(names = "--workers", paramLabel = "N")
+  private @Nullable Integer workers;
+
+  @Option(names = "--threads", paramLabel = "N")
+  private @Nullable Integer threads;
+
+  @Option(names = "--detach")
+  private boolean detach;
+
+  @Option(names = "--port", paramLabel = "NAME=PORT")
+  private List<String> ports = List.of();
+
+  @Option(names = "--share")
+  private boolean share;
+
+  @Option(names = "--services-only", hidden = true)
+  private boolean servicesOnly;
+
+  @Option(names = "--only-warn", hidden = true)
+  private boolean onlyWarn;
+
+  @Option(names = "--compose")
+  private boolean compose;
+
+  public UpCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (compose || cluster.isCompose()) {
+      rejectLocalClusterOptions();
+      Optional<String> problem = new ComposeCluster(console).up(workers);
+      if (problem.isPresent() && !onlyWarn) {
+        throw new LocalClusterException(problem.get());
+      }
+      problem.ifPresent(console::print);
+      return 0;
+    }
+    TrainyardHome home = console.home();
+    SupervisorClient supervisorClient = new SupervisorClient(home);
+    SupervisorOptions wanted =
+        SupervisorOptions.of(home, topology(), ports())
+            .withThreads(threads == null ? null : new ThreadLimit(threads))
+            .withExtraWorkers(workers == null);
+    if (Files.exists(home.joinedClusterFile()) && (full || servicesOnly || share || isEmbedded())) {
+      throw new UsageException(
+          "This computer has joined the cluster of another one, so it starts only workers. For a"
+              + " cluster of its own, type `trainyard leave` first.");
+    }
+    Optional<LocalClusterStatus> running =
+        supervisorClient.status().filter(now -> now.phase().isAlive() && wanted.accepts(now));
+    running.ifPresent(this::rejectOtherTopology);
+    LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
+    boolean found = running.isPresent() || !ready.wasStartedByThisProcess();
+    if (found) {
+      // Another command may have started it a moment ago.
+      rejectOtherTopology(ready);
+    }
+    new LocalClusterStatusPrinter(console).print(ready, found);
+    OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
+    if (share) {
+      new JoinCommandPrinter(console, supervisorClient).print();
+    }
+    if (!found && !detach) {
+      new RunningClusterPrinter(console, supervisorClient).printUntilClusterEnds(ready);
+    }
+    return 0;
+  }
+
+  private void rejectLocalClusterOptions() {
+    if (full || servicesOnly || share || threads != null || !ports.isEmpty()) {
+      throw new UsageException(
+          "--full, --port, --share, --threads and --services-only work with the local cluster only."
+              + " Variables such as MASTER_PORT set the ports of the cluster in containers; see docs/operate/compose.md.");
+    }
+  }
+
+  private Topology topology() {
+    if (workers != null && workers < 1 && !servicesOnly) {
+      throw new LocalClusterException("--workers must be at least 1.");
+    }
+    if (SystemRequirements.isWindows() && (full || servicesOnly || share)) {
+      // The start refuses it, and says which computers can.
+      return Topology.standard();
+    }
+    if (isEmbedded() || (cluster.kind() == null && hasOnlyEmbeddedMode())) {
+      if (full || servicesOnly || share) {
+        throw new UsageException(
+            "--full, --share and --services-only need a cluster, but you have chosen the embedded"
+                + " mode. Type `trainyard --cluster box up` with them.");
+      }
+      return Topology.embedded();
+    }
+    Topology chosen = full ? Topology.full() : Topology.standard();
+    if (servicesOnly) {
+      return chosen.withoutNodes();
+    }
+    return workers == null ? chosen : chosen.withWorkers(workers);
+  }
+
+  private boolean hasOnlyEmbeddedMode() {
+    return SystemRequirements.isWindows() && !Files.exists(console.home().joinedClusterFile());
+  }
+
+  private boolean isEmbedded() {
+    return cluster.kind() == ClusterKind.EMBEDDED;
+  }
+
+  private RequestedPorts ports() {
+    String named = console.environment().getOrDefault(PORTS, "");
+    return RequestedPorts.parse(named + "," + String.join(",", ports));
+  }
+
+  /** Does not replace a running cluster that has another topology. */
+  private void rejectOtherTopology(LocalClusterStatus running) {
+    if (full && !running.topology().equals(Topology.full().name())) {
+      throw new LocalClusterException(
+          "The "
+              + running.topology()
+              + " local cluster is running. Stop it with `trainyard down` before you start the full"
+              + " one.");
+    }
+    if (workers != null && workers != running.workers() && !running.isEmbedded()) {
+      throw new LocalClusterException(
+          "The local cluster is running with a different number of workers: "
+              + running.workers()
+              + ". Change it with `trainyard worker`, or stop the cluster with `trainyard down`.");
+    }
+    rejectOtherThreads(threads, running);
+  }
+
+  /** The limit of running nodes cannot change. */
+  public static void rejectOtherThreads(@Nullable Integer threads, LocalClusterStatus running) {
+    if (threads != null && !threads.equals(running.threads())) {
+      throw new LocalClusterException(
+          "The local cluster is running with a different number of threads"
+              + (running.threads() == null ? "" : ": " + running.threads())
+              + ". Stop it with `trainyard down` first.");
+    }
+  }
+}

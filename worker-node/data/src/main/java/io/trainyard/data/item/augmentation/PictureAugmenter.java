@@ -1,0 +1,132 @@
+package io.trainyard.data.item.augmentation;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SeedMixer;
+
+/**
+ * Changes training pictures at random. What happens to a picture depends only on the seed, the
+ * epoch and its position in the epoch, so all workers and attempts learn from the same pictures.
+ * Not thread-safe.
+ */
+public final class PictureAugmenter {
+  private static final long SALT = 0x4155474D454E54L;
+
+  private final PictureAugmentation augmentation;
+  private final long seed;
+  private final int rows;
+  private final int columns;
+  private final int channels;
+  private final float[] original;
+  private final float[] changed;
+  private long epochSeed;
+  private long position;
+
+  /**
+   * @param shape rows x columns, or rows x columns x channels
+   */
+  public PictureAugmenter(PictureAugmentation augmentation, ItemShape shape, long seed) {
+    if (shape.rank() != 2 && shape.rank() != 3) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          "Only pictures can be changed at random, not items of " + shape + ".");
+    }
+    this.augmentation = augmentation;
+    this.seed = SeedMixer.mix(SALT, seed);
+    this.rows = shape.length(0);
+    this.columns = shape.length(1);
+    this.channels = shape.rank() == 3 ? shape.length(2) : 1;
+    this.original = new float[shape.size()];
+    this.changed = new float[shape.size()];
+  }
+
+  private PictureAugmenter(PictureAugmenter other) {
+    this.augmentation = other.augmentation;
+    this.seed = other.seed;
+    this.rows = other.rows;
+    this.columns = other.columns;
+    this.channels = other.channels;
+    this.original = new float[other.original.length];
+    this.changed = new float[other.changed.length];
+    this.epochSeed = other.epochSeed;
+    this.position = other.position;
+  }
+
+  /** An augmenter for another thread, which starts so many items later. */
+  public PictureAugmenter after(int items) {
+    PictureAugmenter later = new PictureAugmenter(this);
+    later.skip(items);
+    return later;
+  }
+
+  public void skip(int items) {
+    position += items;
+  }
+
+  /** Must be called before the items from a position on; positions count from 0. */
+  public void moveTo(int epoch, long firstPosition) {
+    epochSeed = SeedMixer.mix(seed, epoch);
+    position = firstPosition;
+  }
+
+  /** Like {@link Chunk#copyItem}, but changes the picture that belongs to the next position. */
+  public void copyItem(Chunk chunk, int index, int[] order, float[] into, int offset) {
+    chunk.copyBytes(index, original);
+    change(PictureChange.random(augmentation, rows, columns, SeedMixer.mix(epochSeed, position)));
+    position++;
+    for (int i = 0; i < order.length; i++) {
+      into[offset + i] = Math.min(1, changed[order[i]]);
+    }
+  }
+
+  private void change(PictureChange change) {
+    float maxX = columns - 1;
+    float maxY = rows - 1;
+    int at = 0;
+    for (int row = 0; row < rows; row++) {
+      float rowX = change.xOfRow(row);
+      float rowY = change.yOfRow(row);
+      for (int column = 0; column < columns; column++) {
+        float x = within(rowX + column * change.xPerColumn(), maxX);
+        float y = within(rowY + column * change.yPerColumn(), maxY);
+        at = interpolate(x, y, change.brightness(), at);
+      }
+    }
+  }
+
+  /** Points outside of the picture have the colour of its edge. */
+  private static float within(float value, float max) {
+    return value < 0 ? 0 : value > max ? max : value;
+  }
+
+  /** Writes all channels of one point and returns the index after them. */
+  private int interpolate(float x, float y, float brightness, int at) {
+    int left = (int) x;
+    int top = (int) y;
+    float right = x - left;
+    float bottom = y - top;
+    int from = (top * columns + left) * channels;
+    int toRight = left < columns - 1 ? channels : 0;
+    int toBottom = top < rows - 1 ? columns * channels : 0;
+    changed[at] = colour(from, toRight, toBottom, right, bottom) * brightness;
+    // Without this condition, the loop would double the time for grey pictures.
+    if (channels > 1) {
+      for (int i = 1; i < channels; i++) {
+        changed[at + i] = colour(from + i, toRight, toBottom, right, bottom) * brightness;
+      }
+    }
+    return at + channels;
+  }
+
+  /** The colour of a point between four pixels. */
+  private float colour(int topLeft, int toRight, int toBottom, float right, float bottom) {
+    int bottomLeft = topLeft + toBottom;
+    float above = original[topLeft];
+    above += right * (original[topLeft + toRight] - above);
+    float below = original[bottomLeft];
+    below += right * (original[bottomLeft + toRight] - below);
+    return above + bottom * (below - above);
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.data.recording;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.kind.DataKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** Shows stored recordings. */
+final class RecordingSamples {
+  private static final int OF_CLASS = 3;
+  private static final int OF_NUMBER = 12;
+  private static final int DIGITS = 4;
+
+  private RecordingSamples() {}
+
+  /**
+   * Chooses a few items of each class, or some of a number, in the order of their labels.
+   *
+   * @param classes 1 for a number
+   */
+  static List<Integer> choose(double[] labels, int classes) {
+    int each =
+        classes == 1 ? OF_NUMBER : Math.max(1, Math.min(OF_CLASS, DataKind.MAX_SAMPLES / classes));
+    int[] taken = new int[classes];
+    InterleavedOrder order = new InterleavedOrder(labels.length);
+    List<Integer> chosen = new ArrayList<>();
+    for (int i = 0; i < labels.length && chosen.size() < DataKind.MAX_SAMPLES; i++) {
+      int item = (int) order.indexAt(i);
+      if (taken[classes == 1 ? 0 : (int) labels[item]]++ < each) {
+        chosen.add(item);
+      }
+    }
+    chosen.sort(Comparator.comparingDouble(item -> labels[item]));
+    return chosen;
+  }
+
+  /** Its values are the range of each channel, for those who cannot draw it. */
+  static ItemSample of(String label, SeriesPreparation preparation, float[] item) {
+    RecordingSample recording = RecordingSample.of(preparation, item);
+    List<String> ranges =
+        recording.values().stream()
+            .map(
+                points ->
+                    Words.number(Collections.min(points), DIGITS)
+                        + " to "
+                        + Words.number(Collections.max(points), DIGITS))
+            .toList();
+    return new ItemSample(label, null, ranges, null, null, null, null, recording);
+  }
+
+  static List<ItemSample> pick(RecordingItems items, List<String> classes) throws IOException {
+    double[] labels = new double[(int) items.items()];
+    for (int index = 0; index < labels.length; index++) {
+      labels[index] = items.labelValues(index)[0];
+    }
+    NumberLabel number = items.preparation().numberLabel();
+    List<ItemSample> samples = new ArrayList<>();
+    for (int index : choose(labels, classes.size())) {
+      String label =
+          number == null ? classes.get((int) labels[index]) : number.textOf(labels[index]);
+      samples.add(of(label, items.preparation(), items.item(index)));
+    }
+    return samples;
+  }
+}

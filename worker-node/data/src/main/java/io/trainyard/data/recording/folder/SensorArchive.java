@@ -1,0 +1,156 @@
+package io.trainyard.data.recording.folder;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.Unpacker;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * An untrusted zip archive in which a recording is a folder or a zip file with a table for each
+ * sensor, as the apps of phones export it. Not thread-safe.
+ */
+public final class SensorArchive implements Closeable {
+  private final SensorFiles files;
+  private final Path folder;
+
+  /** Receives the recordings one after the other. */
+  public interface Visitor {
+    void recording(String name, Place place, List<Sensor> sensors) throws IOException;
+
+    /** A zip file that cannot be opened. */
+    void damaged(String name, TrainyardException why) throws IOException;
+
+    /** A file that is no sensor of a recording. */
+    void unused(String file);
+  }
+
+  /** What the folders tell about a recording and, if they are no classes, what its name does. */
+  public record Place(SplitAndClass ofFolders, Optional<String> classInName) {}
+
+  /** The content can be unpacked while its recording is visited, and lasts until the next is. */
+  public record Sensor(String name, String file, boolean mayBeNotes, Content content) {}
+
+  /** A table in the archive. */
+  @FunctionalInterface
+  public interface Content {
+    DatasetFile unpack() throws IOException;
+  }
+
+  private SensorArchive(SensorFiles files, Path folder) {
+    this.files = files;
+    this.folder = folder;
+  }
+
+  /**
+   * Opens an archive; empty if the file is none, or if its tables are not to be joined.
+   *
+   * @param folder for what is unpacked
+   * @param sensors those of the training data, if these are other recordings
+   */
+  public static Optional<SensorArchive> open(
+      DatasetFile file, Path folder, UploadOptions options, List<String> sensors)
+      throws IOException {
+    Boolean asked = options.series().joinFiles();
+    if (Boolean.FALSE.equals(asked) || !UntrustedZipFile.startsLikeOne(file)) {
+      return Optional.empty();
+    }
+    Set<String> names = new HashSet<>(sensors);
+    SensorFiles files =
+        new SensorFiles(
+            UntrustedZipFile.open(file),
+            folder,
+            table -> asked != null || names.contains(SensorNames.of(table)));
+    boolean kept = false;
+    try {
+      files.list();
+      kept = files.hasSensors(!sensors.isEmpty(), options.series().wantsSeries());
+      return kept ? Optional.of(new SensorArchive(files, folder)) : Optional.empty();
+    } finally {
+      if (!kept) {
+        files.close();
+      }
+    }
+  }
+
+  /**
+   * Visits the recordings.
+   *
+   * @param classes those of the training data, if these are other recordings
+   */
+  public void forEach(List<String> classes, Visitor visitor) throws IOException {
+    List<SensorGroup> groups = files.groups();
+    List<ArchivePath> paths =
+        Stream.concat(groups.stream().map(SensorGroup::path), files.zips().stream()).toList();
+    RecordingPlaces places = new RecordingPlaces(paths, classes);
+    Unpacker unpacker = new Unpacker(files.name());
+    files.reportUnused(groups, files.zips(), visitor::unused);
+    for (SensorGroup group : groups) {
+      visit(group, "", places.find(group.path()), unpacker, visitor);
+    }
+    for (ArchivePath path : files.zips()) {
+      Place place = places.find(path);
+      Optional<TrainyardException> damage =
+          files.inside(
+              path,
+              unpacker,
+              inner -> new SensorArchive(inner, folder).visitAll(place, unpacker, visitor));
+      if (damage.isPresent()) {
+        visitor.damaged(Words.safe(path.whole()), damage.get());
+      }
+    }
+  }
+
+  private void visitAll(Place place, Unpacker unpacker, Visitor visitor) throws IOException {
+    List<SensorGroup> groups = files.groups();
+    files.reportUnused(groups, List.of(), visitor::unused);
+    if (groups.isEmpty()) {
+      visitor.recording(files.name(), place, List.of());
+    }
+    for (SensorGroup group : groups) {
+      visit(group, files.name() + "/", place, unpacker, visitor);
+    }
+  }
+
+  private void visit(
+      SensorGroup group, String outer, Place place, Unpacker unpacker, Visitor visitor)
+      throws IOException {
+    Path copy = Files.createTempFile(folder, "sensor-", ".staged");
+    try {
+      List<Sensor> sensors =
+          group.sensors().entrySet().stream()
+              .map(one -> sensor(one.getKey(), one.getValue(), outer, unpacker, copy))
+              .toList();
+      String path = group.path().whole();
+      visitor.recording(path.isEmpty() ? files.name() : outer + Words.safe(path), place, sensors);
+    } finally {
+      PatientFiles.delete(copy);
+    }
+  }
+
+  private Sensor sensor(String name, ArchivePath path, String outer, Unpacker unpacker, Path copy) {
+    return new Sensor(
+        Words.printable(name),
+        path.file(),
+        SensorNames.mayBeNotes(path),
+        () -> files.unpack(path, outer, unpacker, copy));
+  }
+
+  @Override
+  public void close() throws IOException {
+    files.close();
+  }
+}

@@ -1,5 +1,0 @@
-/** Reads archives of recordings: tables in folders, and the files of sensor apps. */
-@NullMarked
-package io.trainyard.data.series.folder;
-
-import org.jspecify.annotations.NullMarked;

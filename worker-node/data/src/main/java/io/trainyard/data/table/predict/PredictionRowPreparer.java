@@ -1,0 +1,240 @@
+package io.trainyard.data.table.predict;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.table.ImportCellReader;
+import io.trainyard.data.table.RowPreparer;
+import io.trainyard.data.table.cell.CategoryCells;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.EpochTime;
+import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
+public final class PredictionRowPreparer {
+
+  /** A number that is more deviations than this from its column's mean counts as missing. */
+  public static final double FARTHEST = RowPreparer.FARTHEST;
+
+  private final List<InputColumn> inputs;
+  private final List<TextColumn> texts;
+  private final List<String> names;
+  private final List<CellParser> parsers;
+  private final RowPreparer preparer;
+  private final List<String> meanings;
+  private final boolean answersWithRange;
+  private final PredictionRowNotes notes = new PredictionRowNotes();
+
+  /**
+   * A row whose notes do not count yet.
+   *
+   * @param sentences about its cells that were unreadable or filled
+   */
+  record Encoded(ItemContent content, PredictionRowNotes notes, List<String> sentences) {}
+
+  /** Encodes rows whose cells are written like those of the training data. */
+  public PredictionRowPreparer(TablePreparation preparation) {
+    this(
+        preparation,
+        preparation.learnedColumns(),
+        preparation.inputs().stream()
+            .map(PredictionRowPreparer::syntax)
+            .toArray(NumericColumnFormat[]::new),
+        List.of());
+  }
+
+  /**
+   * Encodes the rows of a file.
+   *
+   * @param names what the column of each input and text is called in the file
+   * @param syntaxes how each input is written in the file; null for words
+   * @param meanings what cells with two meanings were taken for, one sentence each
+   */
+  PredictionRowPreparer(
+      TablePreparation preparation,
+      List<String> names,
+      @Nullable NumericColumnFormat[] syntaxes,
+      List<String> meanings) {
+    this.meanings = meanings;
+    this.answersWithRange = preparation.numberLabel() != null;
+    this.inputs = preparation.inputs();
+    this.texts = preparation.texts();
+    this.names = names;
+    this.preparer = new RowPreparer(preparation);
+    this.parsers =
+        IntStream.range(0, inputs.size())
+            .mapToObj(i -> parser(inputs.get(i), syntaxes[i]))
+            .toList();
+  }
+
+  static @Nullable NumericColumnFormat syntax(InputColumn input) {
+    return input instanceof NumberInput number ? number.syntax() : null;
+  }
+
+  private static CellParser parser(InputColumn input, @Nullable NumericColumnFormat syntax) {
+    if (input instanceof NumberInput && syntax != null) {
+      CellParser gaps = CellParser.of(NumericColumnFormat.DECIMAL_POINT);
+      return ImportCellReader.numberParser(syntax, input.gaps().stream().map(gaps::parse).toList());
+    }
+    return new CategoryCells(((CategoryInput) input).values());
+  }
+
+  /**
+   * Encodes a row.
+   *
+   * @param row cells by column name, in any order and letter case. Texts are parsed, numbers and
+   *     truth values are taken as they are. What is missing or null is filled; other columns are
+   *     ignored.
+   */
+  public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
+    return finish(start(row));
+  }
+
+  /** Adds the notes of a row to those of the earlier ones. */
+  ItemContent finish(Encoded row) {
+    notes.addRow(row.notes());
+    return row.content();
+  }
+
+  /** Changes nothing, so several threads may call it at once. */
+  Encoded start(Map<String, ? extends @Nullable Object> row) {
+    PredictionRowNotes ofRow = new PredictionRowNotes();
+    @Nullable Object[] cells = cells(row, ofRow);
+    double[] values = new double[inputs.size()];
+    for (int i = 0; i < values.length; i++) {
+      Object cell = cells[i];
+      values[i] =
+          cell == null ? Double.NaN : usable(inputs.get(i), cell, value(i, cell, ofRow), ofRow);
+      if (Double.isNaN(values[i])) {
+        ofRow.addFilled(inputs.get(i));
+      }
+    }
+    List<String> cutTexts =
+        IntStream.range(0, texts.size())
+            .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i], ofRow))
+            .toList();
+    return new Encoded(
+        new ItemContent(
+            preparer.encode(values, i -> written(Objects.requireNonNull(cells[i])), cutTexts),
+            cutTexts),
+        ofRow,
+        ofRow.sentences());
+  }
+
+  /** The cell of each input and text. */
+  private @Nullable Object[] cells(
+      Map<String, ? extends @Nullable Object> row, PredictionRowNotes ofRow) {
+    @Nullable Object[] cells = new Object[names.size()];
+    Map<String, Object> folded = null;
+    for (int i = 0; i < cells.length; i++) {
+      String name = names.get(i);
+      cells[i] = row.get(name);
+      if (cells[i] == null && !row.containsKey(name)) {
+        folded = folded == null ? fold(row) : folded;
+        cells[i] = folded.get(name.toLowerCase(Locale.ROOT));
+        if (i < inputs.size() && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
+          ofRow.addMissing(inputs.get(i));
+        }
+      }
+    }
+    return cells;
+  }
+
+  private String text(TextColumn column, @Nullable Object cell, PredictionRowNotes ofRow) {
+    String text = cell == null ? "" : TextCells.of(written(cell));
+    String cut = TextSlots.cut(text, column.bytes());
+    ofRow.checkText(column, text, cut);
+    return cut;
+  }
+
+  private static String written(Object cell) {
+    return cell instanceof Number known ? ValueText.of(known.doubleValue(), null) : cell.toString();
+  }
+
+  private static Map<String, Object> fold(Map<String, ? extends @Nullable Object> row) {
+    Map<String, Object> folded = new HashMap<>();
+    row.forEach((name, cell) -> folded.put(name.strip().toLowerCase(Locale.ROOT), cell));
+    return folded;
+  }
+
+  /** A number that no network can compute with counts as missing. */
+  private double usable(InputColumn input, Object cell, double value, PredictionRowNotes ofRow) {
+    if (input instanceof NumberInput number
+        && Math.abs(value - number.mean()) > FARTHEST * number.deviation()) {
+      ofRow.addUnknown(input, CellText.of(cell.toString()));
+      return Double.NaN;
+    }
+    return value;
+  }
+
+  private double value(int input, Object cell, PredictionRowNotes ofRow) {
+    boolean number = inputs.get(input) instanceof NumberInput;
+    if (number && cell instanceof Number known) {
+      ofRow.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
+      return number((NumberInput) inputs.get(input), known.doubleValue());
+    }
+    if (number && cell instanceof Boolean truth) {
+      return truth ? 1 : 0;
+    }
+    String text = written(cell);
+    CellText parsed = CellText.of(text);
+    double value = parsers.get(input).parse(parsed);
+    if (!number && value == CategoryCells.OTHER) {
+      preparer
+          .unknown(input, parsed.toString())
+          .ifPresent(unknown -> ofRow.addUnknown(inputs.get(input), unknown));
+      if (answersWithRange) {
+        ofRow.checkRange(inputs.get(input));
+      }
+    } else if (Double.isNaN(value) && number) {
+      ofRow.addUnknown(inputs.get(input), parsed);
+    } else if (inputs.get(input) instanceof NumberInput known) {
+      ofRow.checkPercentage(known, value, text);
+      ofRow.checkZone(known, text);
+    }
+    return value;
+  }
+
+  /** A number can also be a gap such as -999, or a date such as 20260324. */
+  private static double number(NumberInput input, double value) {
+    if (!Double.isFinite(value) || input.gaps().contains(ValueText.of(value, null))) {
+      return Double.NaN;
+    }
+    if (!isDate(input)) {
+      return value;
+    }
+    double seconds = CellParser.of(input.syntax()).parse(ValueText.of(value, null));
+    return Double.isNaN(seconds) ? EpochTime.seconds(value) : seconds;
+  }
+
+  /** Whether the numbers of a column are seconds since 1970. */
+  public static boolean isDate(NumberInput input) {
+    return switch (input.syntax()) {
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
+      case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
+    };
+  }
+
+  /**
+   * What people should know about the rows so far, one sentence each: dates with two meanings,
+   * missing columns, words that the training data did not have, and texts that should be numbers.
+   */
+  public List<String> notes() {
+    return Stream.concat(meanings.stream(), notes.sentences().stream()).toList();
+  }
+}

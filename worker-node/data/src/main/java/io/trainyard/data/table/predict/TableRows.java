@@ -1,0 +1,196 @@
+package io.trainyard.data.table.predict;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.ImportCellReader;
+import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.ProfiledTable.LayoutSource;
+import io.trainyard.data.table.TableWarnings;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ListingColumns;
+import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.LayoutDetection;
+import io.trainyard.data.table.file.Row;
+import io.trainyard.data.table.file.SkippedRows;
+import io.trainyard.data.table.file.TableText;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of any table file, one at a time, for predictions. Closing it deletes what was unpacked.
+ * Blocking; not thread-safe.
+ */
+public final class TableRows implements Closeable {
+  private final ProfiledTable table;
+  private final DataRows rows;
+  private final Row row = new Row();
+
+  private TableRows(ProfiledTable table, DataRows rows) {
+    this.table = table;
+    this.rows = rows;
+  }
+
+  /**
+   * Opens a file and reads it once to find out how its cells are written.
+   *
+   * @param folder for the text of compressed files and spreadsheets
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file is no table
+   */
+  public static TableRows open(DatasetFile file, Path folder) throws IOException {
+    return openWith(file, folder, null);
+  }
+
+  /** The same for a table that is expected to have this column, if one is given. */
+  public static TableRows openWith(DatasetFile file, Path folder, @Nullable String column)
+      throws IOException {
+    List<String> names = column == null ? List.of() : List.of(column);
+    return open(
+        file,
+        folder,
+        text -> LayoutDetection.detect(text, null, (first, detected) -> detected, names),
+        SkippedRows.TOTALS);
+  }
+
+  /** Opens a file with rows for a model, and reads it like the model's training table. */
+  public static TableRows open(DatasetFile file, Path folder, TablePreparation preparation)
+      throws IOException {
+    TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
+    return open(file, folder, trained::detect, trained.skippedRows());
+  }
+
+  private static TableRows open(
+      DatasetFile file, Path folder, LayoutSource source, SkippedRows skipped) throws IOException {
+    ProfiledTable table = ProfiledTable.openForPrediction(file, folder, source, skipped);
+    try {
+      return new TableRows(table, table.rows((line, cells) -> {}));
+    } catch (IOException e) {
+      table.close();
+      throw e;
+    }
+  }
+
+  /** The names of the columns; without a header their numbers, counted from 1. */
+  public List<String> columns() {
+    return table.layout().names();
+  }
+
+  /**
+   * Returns a preparer that understands the cells of this file, such as its decimal commas.
+   *
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file has none of
+   *     the columns
+   */
+  public PredictionRowPreparer preparer(TablePreparation preparation) {
+    List<InputColumn> inputs = preparation.inputs();
+    TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
+    List<String> learned = preparation.learnedColumns();
+    int[] found = trained.find(table.layout());
+    if (IntStream.of(found).allMatch(column -> column < 0)) {
+      throw DatasetErrors.invalidFile(
+          "The table has none of the columns that the model learned from, such as %s."
+              .formatted(learned.get(0)));
+    }
+    List<String> names = new ArrayList<>();
+    List<String> meanings = new ArrayList<>(table.text().warnings());
+    meanings.addAll(TableWarnings.skippedLines(table.skippedBelowHeader()));
+    @Nullable NumericColumnFormat[] syntaxes = trained.syntaxes(table, found);
+    for (int i = 0; i < found.length; i++) {
+      int column = found[i];
+      names.add(column < 0 ? learned.get(i) : columns().get(column));
+    }
+    for (int i = 0; i < inputs.size(); i++) {
+      int column = found[i];
+      NumericColumnFormat known = PredictionRowPreparer.syntax(inputs.get(i));
+      NumericColumnFormat syntax = syntaxes[i];
+      if (column >= 0 && known != null && syntax != null) {
+        meanings.addAll(
+            ColumnDetection.meaningIn(
+                table.profiles().get(column), column, columns().get(column), known, syntax));
+      }
+    }
+    return new PredictionRowPreparer(preparation, names, syntaxes, meanings);
+  }
+
+  /** The columns that a model has learned from and that this file does not have. */
+  List<String> lacking(TablePreparation preparation) {
+    int[] found = new TrainedColumnMatcher(preparation).find(table.layout());
+    return IntStream.range(0, found.length)
+        .filter(i -> found[i] < 0)
+        .mapToObj(preparation.learnedColumns()::get)
+        .toList();
+  }
+
+  /** Reads a column as the import reads a label that is a number; null if it has no numbers. */
+  @Nullable ToDoubleFunction<String> numbers(int index) {
+    TableColumn column = new ListingColumns(table.layout(), table.profiles()).column(index);
+    return column.use() == ColumnUse.NUMBER
+        ? numberParser(ListingColumns.asNumberLabel(column)).orElseThrow()::parse
+        : null;
+  }
+
+  /** The names of the columns with numbers, except ids. */
+  public List<String> numberColumns() {
+    return new ListingColumns(table.layout(), table.profiles()).numbers();
+  }
+
+  /**
+   * Returns how to read a column as a label that is a number; empty if it has classes.
+   *
+   * @param kind null for what the cells suggest
+   */
+  public Optional<CellParser> numberLabel(String column, @Nullable LabelKind kind) {
+    return numberParser(new ListingColumns(table.layout(), table.profiles()).label(column, kind));
+  }
+
+  private static Optional<CellParser> numberParser(TableColumn label) {
+    return Optional.ofNullable(label.syntax())
+        .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers()));
+  }
+
+  /** Returns the next row as texts by column name, or empty after the last one. */
+  public Optional<Map<String, String>> next() throws IOException {
+    if (!rows.read(row)) {
+      return Optional.empty();
+    }
+    Map<String, String> cells = new LinkedHashMap<>();
+    for (int column = 0; column < columns().size(); column++) {
+      cells.put(columns().get(column), row.cell(column).toString());
+    }
+    return Optional.of(cells);
+  }
+
+  /** Passes on the cells of all rows, from the first one and as often as it is called. */
+  public void forEach(TableText.Rows out) throws IOException {
+    table.forEach(out);
+  }
+
+  /** The line on which the latest row starts. */
+  long line() {
+    return row.line();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      rows.close();
+    } finally {
+      table.close();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.trainyard.engine.train.blend;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/**
+ * How many boosted trees one network gets, and how much it and each kind of trees count. The
+ * smallest squared error on some held-out items decides.
+ *
+ * @param stage which of the counts of boosted trees that {@link MemberAnswers} has
+ */
+record MemberChoice(int stage, float boosted, float forest) {
+  private static final int STEPS = 12;
+
+  /**
+   * Unequal weights are charged as much as so many items with the whole error, so that a few
+   * hundred items move them only if one member is clearly better.
+   */
+  private static final double CAUTION = 40;
+
+  /**
+   * Without items, all trees are kept, and the weights are equal.
+   *
+   * @param balanced whether the errors of all classes count the same
+   */
+  static MemberChoice of(List<MemberAnswers> items, boolean balanced) {
+    double[] counts = weightsOf(items, balanced);
+    int last = MemberAnswers.STAGES - 1;
+    int stage =
+        IntStream.rangeClosed(0, last)
+            .mapToObj(back -> new MemberChoice(last - back, 1, 0))
+            .min(Comparator.comparingDouble(alone -> alone.error(alone.products(items, counts))))
+            .orElseThrow()
+            .stage;
+    MemberChoice equal = new MemberChoice(stage, 1f / 3, 1f / 3);
+    double[][] products = equal.products(items, counts);
+    // Kish's effective number of items, which a rare class keeps small.
+    double effective =
+        Math.pow(DoubleStream.of(counts).sum(), 2)
+            / DoubleStream.of(counts).map(one -> one * one).sum();
+    double price = items.isEmpty() ? 1 : CAUTION * equal.error(products) / effective;
+    return IntStream.rangeClosed(0, STEPS)
+        .boxed()
+        .flatMap(
+            boosted ->
+                IntStream.rangeClosed(0, STEPS - boosted)
+                    .mapToObj(
+                        forest ->
+                            new MemberChoice(
+                                stage, (float) boosted / STEPS, (float) forest / STEPS)))
+        .min(Comparator.comparingDouble(one -> one.error(products) + price * one.inequality()))
+        .orElseThrow();
+  }
+
+  private static double[] weightsOf(List<MemberAnswers> items, boolean balanced) {
+    Function<MemberAnswers, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
+    Map<Double, Long> sizes =
+        items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
+    return items.stream()
+        .mapToDouble(item -> (double) items.size() / sizes.getOrDefault(label.apply(item), 1L))
+        .toArray();
+  }
+
+  /** In the order of {@link MemberAnswers#at}. */
+  float[] weights() {
+    return new float[] {Math.max(0, 1 - boosted - forest), boosted, forest};
+  }
+
+  /** The sums of the products of two members' errors. */
+  private double[][] products(List<MemberAnswers> items, double[] counts) {
+    double[][] products = new double[3][3];
+    for (int at = 0; at < counts.length; at++) {
+      MemberAnswers item = items.get(at);
+      List<float[]> members = item.at(stage);
+      for (int pair = 0; pair < 9; pair++) {
+        float[] one = members.get(pair / 3);
+        float[] other = members.get(pair % 3);
+        for (int i = 0; i < one.length; i++) {
+          products[pair / 3][pair % 3] +=
+              (one[i] - item.wanted()[i]) * (other[i] - item.wanted()[i]) * counts[at];
+        }
+      }
+    }
+    return products;
+  }
+
+  private double error(double[][] products) {
+    float[] weights = weights();
+    return IntStream.range(0, 9)
+        .mapToDouble(pair -> products[pair / 3][pair % 3] * weights[pair / 3] * weights[pair % 3])
+        .sum();
+  }
+
+  private double inequality() {
+    float[] weights = weights();
+    return IntStream.range(0, 3).mapToDouble(i -> Math.pow(weights[i] - 1.0 / 3, 2)).sum();
+  }
+}

@@ -1,0 +1,88 @@
+package io.trainyard.engine.train.blend;
+
+import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.folds.Fold;
+import io.trainyard.engine.trees.TreeGrower;
+import io.trainyard.engine.trees.TreeKind;
+import io.trainyard.engine.trees.Trees;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Grows the trees of a training, for its owner or a helper, on the items of each network. */
+public final class TreeLearner {
+  /** A job holds its rows and their sorted values, at most 64 MB, and its model as JSON. */
+  private static final long MOST_BYTES_OF_ROWS = 64 << 20;
+
+  private static final long OTHER_BYTES = 16 << 20;
+
+  private final TrainingJob training;
+  private final List<SplitData> items;
+  private final TreeGrower grower;
+
+  /** Asks for trees of one kind beside one network. */
+  public record Job(int fold, TreeKind kind) {
+    public String name() {
+      return kind.key() + ":" + fold;
+    }
+  }
+
+  public TreeLearner(TrainingJob training) {
+    NetworkLayout layout = training.layout();
+    int folds = training.hyperparameters().folds();
+    this.training = training;
+    this.items =
+        folds == 1
+            ? List.of(training.training())
+            : Fold.allOf(training).stream().map(Fold::training).toList();
+    this.grower =
+        new TreeGrower(
+            layout.itemShape().size(),
+            layout.target(),
+            folds,
+            ClassWeights.isBalanced(layout, training.hyperparameters()));
+  }
+
+  /** The longer ones first. */
+  public List<Job> jobs() {
+    return Stream.of(TreeKind.values())
+        .flatMap(kind -> IntStream.range(0, items.size()).mapToObj(fold -> new Job(fold, kind)))
+        .toList();
+  }
+
+  /** Jobs may fill a third of the heap, as those of folds do. */
+  public int jobsAtOnce() {
+    long rows = 2L * Float.BYTES * grower.inputs() * items.get(0).items();
+    long each = OTHER_BYTES + Math.min(MOST_BYTES_OF_ROWS, rows);
+    long fitting = Math.max(1, Runtime.getRuntime().maxMemory() / 3 / each);
+    return (int) Math.min(fitting, ComputeThreads.shared().allowed());
+  }
+
+  /**
+   * Does jobs side by side; returns empty if stopped.
+   *
+   * @param stopped asked on the calling thread, about once for each tree
+   */
+  public Optional<List<Trees>> learn(List<Job> jobs, BooleanSupplier stopped) throws IOException {
+    return ComputeThreads.shared()
+        .map(jobs.size(), jobsAtOnce(), stopped, (i, relayed) -> learn(jobs.get(i), relayed));
+  }
+
+  private Optional<Trees> learn(Job job, BooleanSupplier stopped) throws IOException {
+    long seed = SeedMixer.mix(training.hyperparameters().seed(), job.fold());
+    return grower.grow(job.kind(), items.get(job.fold()), seed, stopped);
+  }
+
+  /** Reads the result of another worker. */
+  public Trees read(byte[] bytes) {
+    return Trees.read(bytes, grower.inputs(), grower.target().outputs());
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.ExplosionDetector;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingProgress;
+import io.trainyard.engine.train.TrainingSnapshot;
+import io.trainyard.engine.train.TrainingTally;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters that remain if a fold diverges: those of all folds after the stretch with the best
+ * validation score, or the latest ones while no stretch has a score. Not thread-safe.
+ */
+final class FallbackFolds {
+  private final double guessingLoss;
+  private List<FloatArray> parameters = List.of();
+  private @Nullable Score score;
+  private long iteration;
+  private int moments;
+
+  FallbackFolds(TrainingJob job) {
+    this.guessingLoss = job.layout().target().guessingLoss();
+  }
+
+  void offer(List<FoldState> folds, TrainingProgress run) {
+    boolean validated = run.epoch().iterations() == 0;
+    Optional<EvaluationResult> validation = run.validation().filter(result -> validated);
+    double loss = validation.map(EvaluationResult::loss).orElse(run.epoch().meanLoss());
+    Score now = validation.map(EvaluationResult::score).orElse(null);
+    boolean better = score == null || (now != null && now.isBetterThan(score));
+    if (better && !ExplosionDetector.isFarAbove(guessingLoss, loss)) {
+      parameters = folds.stream().map(FoldState::kept).toList();
+      moments = folds.stream().mapToInt(fold -> fold.moments().length()).sum();
+      score = now;
+      iteration = run.iteration();
+    }
+  }
+
+  /** A copy without the optimizer's moments, which would need twice the memory. */
+  Optional<TrainingOutcome.KeptNetwork> asStateAfter(TrainingTally tally, long at, double loss) {
+    if (parameters.isEmpty()) {
+      return Optional.empty();
+    }
+    FloatArray all = FloatArray.joined(parameters);
+    TrainingProgress end = tally.afterDivergence(at, loss, iteration);
+    return Optional.of(
+        new TrainingOutcome.KeptNetwork(
+            TrainingSnapshot.of(all, FloatArray.zeros(moments), end), iteration));
+  }
+}

@@ -1,0 +1,113 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.data.item.FoldAssignment;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.PooledItems;
+import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.train.TrainingJob;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The items of one fold.
+ *
+ * @param training the items of all other folds
+ * @param sample those of the validation items whose answers are kept, in their order
+ */
+public record Fold(int number, SplitData training, SplitData validation, List<Item> sample) {
+  /**
+   * An item that the fold's network does not learn.
+   *
+   * @param place its position in the fold
+   * @param index its position in its split
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
+  record Item(int place, Split split, int index, double[] label, int half) {}
+
+  /**
+   * Cuts the learned items of a job into its folds.
+   *
+   * @throws TrainyardException if they are not held in memory
+   */
+  public static List<Fold> allOf(TrainingJob job) {
+    PooledItems pool = pool(job);
+    int count = job.hyperparameters().folds();
+    Target target = job.layout().target();
+    FoldAssignment assignment =
+        FoldAssignment.of(
+            target.strata(pool.items(), pool::labelOf),
+            target.hasOrderedStrata(),
+            job.groups(),
+            count,
+            job.hyperparameters().seed());
+    HeldOutSample sample = sampleOf(job);
+    return IntStream.range(0, count).mapToObj(fold -> of(fold, pool, assignment, sample)).toList();
+  }
+
+  public static HeldOutSample sampleOf(TrainingJob job) {
+    long items = job.training().items() + job.validation().items() + job.test().items();
+    return HeldOutSample.of(items, job.layout().target().outputs());
+  }
+
+  private static PooledItems pool(TrainingJob job) {
+    List<SplitData> splits = job.learnedSplits().stream().map(job::split).toList();
+    if (splits.stream().allMatch(InMemorySplitData.class::isInstance)) {
+      return new PooledItems(splits.stream().map(InMemorySplitData.class::cast).toList());
+    }
+    throw TrainyardException.ofField(
+        ErrorCode.INVALID_HYPERPARAMETER,
+        HyperparameterCatalog.FOLDS.key(),
+        "Folds need the whole dataset in a worker's memory, and this one is too large. Set folds to 1.");
+  }
+
+  private static Fold of(int fold, PooledItems pool, FoldAssignment all, HeldOutSample sample) {
+    int[] own = all.positions(fold).toArray();
+    List<Item> items = new ArrayList<>();
+    for (int place = 0; place < own.length; place++) {
+      int at = own[place];
+      if (sample.contains(at)) {
+        items.add(
+            new Item(place, pool.splitOf(at), pool.indexOf(at), pool.labelOf(at), all.halfOf(at)));
+      }
+    }
+    IntStream others = IntStream.range(0, pool.items()).filter(at -> all.foldOf(at) != fold);
+    return new Fold(fold, pool.select(others), pool.select(IntStream.of(own)), items);
+  }
+
+  /** The training of this fold alone, from its beginning. Each fold has its own seed. */
+  TrainingJob job(NetworkLayout layout, Hyperparameters run) {
+    Hyperparameters own =
+        new Hyperparameters(
+            run.epochs(),
+            run.batchSize(),
+            run.learningRate(),
+            SeedMixer.mix(run.seed(), number),
+            run.additional());
+    return TrainingJob.of(layout, own, training, validation, validation);
+  }
+
+  /** Pairs the sample with its answers, which follow each other in the array. */
+  List<HeldOutAnswer> heldOut(float[] answers, int outputs, Predicate<Item> wanted) {
+    return IntStream.range(0, sample.size())
+        .filter(i -> wanted.test(sample.get(i)))
+        .mapToObj(
+            i -> {
+              Item item = sample.get(i);
+              float[] answer = Arrays.copyOfRange(answers, i * outputs, (i + 1) * outputs);
+              return new HeldOutAnswer(item.split(), item.index(), item.label(), answer, number);
+            })
+        .toList();
+  }
+}

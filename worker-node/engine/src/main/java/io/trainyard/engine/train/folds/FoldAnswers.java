@@ -1,0 +1,97 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.train.BestEpoch;
+import io.trainyard.engine.train.TrainingSnapshot;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the answers of a fold's network for the items that it does not learn. Answers of the epoch
+ * that these very items have chosen as the best would be too good. So each half of the items keeps
+ * those of the epoch that was best for the other half. Not thread-safe.
+ */
+final class FoldAnswers {
+  /** Fewer items would choose an epoch by chance, so the last one is taken. */
+  private static final int FEWEST_CHOOSING = 5;
+
+  private final Fold fold;
+  private final Target target;
+  private final boolean keepsBest;
+  private final float[] latest;
+  private final float[] kept;
+  private List<BestEpoch> halves = List.of();
+  private int next;
+
+  FoldAnswers(Fold fold, Target target, boolean keepsBest, @Nullable FoldState start) {
+    this.fold = fold;
+    this.target = target;
+    this.keepsBest = keepsBest;
+    this.latest = new float[fold.sample().size() * target.outputs()];
+    this.kept = new float[latest.length];
+    if (start != null && start.answers().length() > 0) {
+      halves = start.hasBest() ? start.progress().halves() : List.of();
+      start.answers().get(0, kept, kept.length);
+    }
+  }
+
+  /** Takes the answers for the next batch of a validation. */
+  void add(long first, Batch batch, float[] answers) {
+    int outputs = target.outputs();
+    List<Fold.Item> sample = fold.sample();
+    while (next < sample.size() && sample.get(next).place() < first + batch.items()) {
+      int item = (int) (sample.get(next).place() - first);
+      System.arraycopy(answers, item * outputs, latest, next * outputs, outputs);
+      next++;
+    }
+  }
+
+  void epochDone(int epoch) {
+    next = 0;
+    if (keepsBest) {
+      halves = List.of(choose(0, epoch), choose(1, epoch));
+    } else {
+      keep(0);
+      keep(1);
+    }
+  }
+
+  private BestEpoch choose(int half, int epoch) {
+    List<HeldOutAnswer> own = fold.heldOut(latest, target.outputs(), item -> item.half() == half);
+    Optional<BestEpoch> before =
+        halves.isEmpty() ? Optional.empty() : Optional.of(halves.get(half));
+    BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own));
+    if (best.epoch() == epoch || own.size() < FEWEST_CHOOSING) {
+      keep(1 - half);
+    }
+    return best;
+  }
+
+  private void keep(int half) {
+    int outputs = target.outputs();
+    for (int i = 0; i < fold.sample().size(); i++) {
+      if (fold.sample().get(i).half() == half) {
+        System.arraycopy(latest, i * outputs, kept, i * outputs, outputs);
+      }
+    }
+  }
+
+  float[] kept() {
+    return kept;
+  }
+
+  /** The fold with its answers; they must not be added to afterwards. */
+  FoldState stateOf(TrainingSnapshot training, FoldProgress.@Nullable RecentLosses losses) {
+    return new FoldState(
+        new FoldProgress(training.progress().withoutDetails(), halves, kept.length, losses),
+        training.network().parameters(),
+        training.network().updater(),
+        Objects.requireNonNullElse(training.bestParameters(), FoldState.NOTHING),
+        FloatArray.of(kept));
+  }
+}

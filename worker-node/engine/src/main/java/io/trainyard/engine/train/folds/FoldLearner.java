@@ -1,0 +1,220 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingLoop;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.LearnedBatch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Does the jobs of a training with folds, for its owner or a helper, several at a time. */
+public final class FoldLearner {
+  /**
+   * Of all folds together. The owner holds four numbers for each parameter in its heap, and has up
+   * to three such states at a time.
+   */
+  public static final long MOST_PARAMETERS = 6_000_000;
+
+  /** The parameters and moments of a job's network, its result, and its best parameters. */
+  private static final int COPIES_OF_PARAMETERS = 8;
+
+  private final NetworkLayout layout;
+  private final Hyperparameters submitted;
+  private final List<Fold> folds;
+  private final FoldPlan plan;
+  private final String worker;
+  private final LongSupplier ticker;
+  private volatile boolean slowLayersUsed;
+
+  /** The first job shows how much memory one needs. */
+  private volatile long fittingJobs = 1;
+
+  /**
+   * @param worker named in the results
+   * @throws TrainyardException if the items or the networks of the job do not fit into memory
+   */
+  public FoldLearner(TrainingJob job, String worker, LongSupplier ticker) {
+    this(job, worker, ticker, FoldPlan::of);
+  }
+
+  FoldLearner(
+      TrainingJob job,
+      String worker,
+      LongSupplier ticker,
+      BiFunction<TrainingJob, List<Fold>, FoldPlan> planner) {
+    checkFits(job.layout(), job.hyperparameters().folds());
+    this.layout = job.layout();
+    this.submitted = job.hyperparameters();
+    this.folds = Fold.allOf(job);
+    this.plan = planner.apply(job, folds);
+    this.worker = worker;
+    this.ticker = ticker;
+  }
+
+  /** How many folds of a network a worker has room for; may be 0. */
+  public static long mostFolds(NetworkLayout layout) {
+    return MOST_PARAMETERS / layout.parameters();
+  }
+
+  /** Throws INVALID_HYPERPARAMETER if they are more than {@link #mostFolds}. */
+  public static void checkFits(NetworkLayout layout, int folds) {
+    long most = Math.max(1, mostFolds(layout));
+    if (folds > most) {
+      throw TrainyardException.ofField(
+              ErrorCode.INVALID_HYPERPARAMETER,
+              HyperparameterCatalog.FOLDS.key(),
+              "folds can be at most %d for this network: more do not fit into the memory of a worker."
+                  .formatted(most))
+          .withReason(ReasonCode.FOLDS_NEED_MEMORY, most);
+    }
+  }
+
+  List<Fold> folds() {
+    return folds;
+  }
+
+  FoldPlan plan() {
+    return plan;
+  }
+
+  boolean hasUsedSlowLayers() {
+    return slowLayersUsed;
+  }
+
+  /** Whether the whole training is over before a helper could be of use. */
+  public boolean isShort() {
+    return folds.size() * plan.iterationsPerEpoch() * submitted.epochs() < 2 * plan.length();
+  }
+
+  /** How many jobs this worker should take at a time. */
+  public int jobsAtOnce() {
+    return (int) Math.min(fittingJobs, ComputeThreads.shared().allowed());
+  }
+
+  /**
+   * Does jobs side by side. Threads without a job of their own help with the steps of the others.
+   *
+   * @param stopped asked on the calling thread, before each of its iterations and while it waits
+   * @return empty if stopped
+   */
+  public Optional<List<FoldResult>> learn(List<FoldJob> jobs, BooleanSupplier stopped)
+      throws IOException {
+    return ComputeThreads.shared()
+        .map(jobs.size(), jobs.size(), stopped, (i, relayed) -> learn(jobs.get(i), relayed));
+  }
+
+  /** Jobs may fill a third of the heap; the rest holds the dataset and the states of the folds. */
+  private void measure(Network network) {
+    long copies = layout.parameters() * COPIES_OF_PARAMETERS * Float.BYTES;
+    long room = Runtime.getRuntime().maxMemory() / 3;
+    network.heapBytes().ifPresent(layers -> fittingJobs = Math.max(1, room / (layers + copies)));
+  }
+
+  private Optional<FoldResult> learn(FoldJob job, BooleanSupplier stopped) throws IOException {
+    FoldJob.Stretch stretch = job.stretch();
+    Hyperparameters now =
+        submitted.withEpochs(stretch.epochs()).withLearningRate(stretch.learningRate());
+    TrainingJob alone = folds.get(job.fold()).job(layout, now);
+    Recorder recorder = new Recorder(job, alone.keepsBest());
+    FoldState start = job.start();
+    TrainingLoop loop =
+        new TrainingLoop(
+            start == null ? alone : alone.resumingFrom(start.snapshot(), List.of()),
+            recorder,
+            () -> recorder.isComplete() || stopped.getAsBoolean(),
+            SteeringSource.none(),
+            HelperWorkers.NONE,
+            ticker);
+    Optional.ofNullable(start)
+        .map(state -> state.progress().losses())
+        .ifPresent(loop.explosion()::restore);
+    measure(loop.network());
+    TrainingOutcome outcome = loop.runUntilStopped();
+    try {
+      return recorder.resultOf(outcome, loop);
+    } finally {
+      outcome.release();
+    }
+  }
+
+  /** Follows one job. */
+  private final class Recorder implements TrainingListener {
+    private final String name;
+    private final long iterations;
+    private final long epochs;
+    private final FoldAnswers answers;
+    private final List<FoldResult.Step> steps = new ArrayList<>();
+    private final List<EvaluationResult> validations = new ArrayList<>();
+
+    Recorder(FoldJob job, boolean keepsBest) {
+      Fold fold = folds.get(job.fold());
+      FoldJob.Stretch stretch = job.stretch();
+      this.name = job.name();
+      this.iterations =
+          plan.iterationsOf(fold, stretch.to()) - plan.iterationsOf(fold, stretch.from());
+      this.epochs = plan.epochsOf(stretch);
+      this.answers = new FoldAnswers(fold, layout.target(), keepsBest, job.start());
+    }
+
+    boolean isComplete() {
+      return steps.size() >= iterations && validations.size() >= epochs;
+    }
+
+    Optional<FoldResult> resultOf(TrainingOutcome outcome, TrainingLoop loop) {
+      if (outcome instanceof TrainingOutcome.Diverged diverged) {
+        return Optional.of(new FoldResult(report(Double.toString(diverged.loss())), null));
+      }
+      if (!isComplete()) {
+        return Optional.empty();
+      }
+      FoldState end = answers.stateOf(loop.copyState(), loop.explosion().knowledge());
+      return Optional.of(new FoldResult(report(null), end));
+    }
+
+    private FoldResult.Report report(@Nullable String divergedLoss) {
+      return new FoldResult.Report(name, worker, steps, validations, divergedLoss);
+    }
+
+    @Override
+    public void batchLearned(LearnedBatch batch, @Nullable Score score) {
+      steps.add(new FoldResult.Step(batch.items(), batch.loss(), Score.accuracyOf(score)));
+    }
+
+    @Override
+    public void validationAnswered(long first, Batch batch, float[] numbers) {
+      answers.add(first, batch, numbers);
+    }
+
+    @Override
+    public void epochDone(EpochReport report) {
+      validations.add(report.validation().orElseThrow().withoutDetails());
+      answers.epochDone(report.epoch());
+    }
+
+    @Override
+    public void slowLayersUsed() {
+      slowLayersUsed = true;
+    }
+  }
+}

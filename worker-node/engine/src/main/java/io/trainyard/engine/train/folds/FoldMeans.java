@@ -1,0 +1,65 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.parallel.LearnedBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Merges the reports of all folds on a stretch into the figures of one training. */
+record FoldMeans(FoldLearner learner, FoldJob.Stretch stretch, List<FoldResult.Report> reports) {
+  /** The batches that the folds have learned at a position, as one. */
+  LearnedBatch batchAt(long position) {
+    List<FoldResult.Step> steps = stepsAt(position);
+    int items = steps.stream().mapToInt(FoldResult.Step::items).sum();
+    double loss = steps.stream().mapToDouble(step -> step.loss() * step.items()).sum();
+    return new LearnedBatch(items, loss / items);
+  }
+
+  @Nullable Score scoreAt(long position) {
+    OptionalDouble mean =
+        stepsAt(position).stream()
+            .flatMap(step -> Stream.ofNullable(step.accuracy()))
+            .mapToDouble(Double::doubleValue)
+            .average();
+    return mean.isPresent() ? ScoreMetric.ACCURACY.of(mean.getAsDouble()) : null;
+  }
+
+  private List<FoldResult.Step> stepsAt(long position) {
+    List<FoldResult.Step> steps = new ArrayList<>();
+    FoldPlan plan = learner.plan();
+    for (Fold fold : learner.folds()) {
+      long first = plan.iterationsOf(fold, stretch.from());
+      int from = (int) (plan.iterationsOf(fold, position) - first);
+      int to = (int) (plan.iterationsOf(fold, position + 1) - first);
+      steps.addAll(reports.get(fold.number()).steps().subList(from, to));
+    }
+    return steps;
+  }
+
+  /** The validation after an epoch of the stretch, from 0: the mean over the items of all folds. */
+  EvaluationResult validation(int epoch) {
+    List<EvaluationResult> all =
+        reports.stream().map(each -> each.validations().get(epoch)).toList();
+    EvaluationResult first = all.get(0);
+    return new EvaluationResult(
+        all.stream().mapToLong(EvaluationResult::items).sum(),
+        first.score().metric().of(mean(all, each -> each.score().value())),
+        mean(all, EvaluationResult::loss),
+        List.of(),
+        null,
+        first.margin() == null ? null : mean(all, each -> Objects.requireNonNull(each.margin())));
+  }
+
+  private static double mean(
+      List<EvaluationResult> all, ToDoubleFunction<EvaluationResult> figure) {
+    return all.stream().mapToDouble(each -> figure.applyAsDouble(each) * each.items()).sum()
+        / all.stream().mapToLong(EvaluationResult::items).sum();
+  }
+}

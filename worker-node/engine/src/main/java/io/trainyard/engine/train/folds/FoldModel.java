@@ -1,0 +1,119 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.train.BestEpoch;
+import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.SplitEvaluator;
+import io.trainyard.engine.train.SuspensionTimer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.TrainingProgress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Puts the model of a training together from its folds, and tests it. */
+record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
+  /**
+   * The mean of the epochs whose networks the folds keep; empty if these are simply the last ones.
+   * It is rounded down, so it is the last epoch only if that is the best one of all folds.
+   */
+  Optional<Integer> bestEpoch() {
+    if (!states.stream().allMatch(FoldState::hasBest)) {
+      return Optional.empty();
+    }
+    int sum =
+        states.stream()
+            .mapToInt(fold -> fold.progress().training().best().orElseThrow().epoch())
+            .sum();
+    return Optional.of(sum / states.size());
+  }
+
+  /** Returns empty if the training was stopped. */
+  Optional<TrainingOutcome.Finished> test(
+      RunningTraining training, TrainingListener listener, SuspensionTimer stop, PhaseTimer timer)
+      throws IOException {
+    List<Network> networks = states.stream().map(fold -> network(fold, training)).toList();
+    Function<List<Network>, SplitEvaluator> evaluators =
+        some -> new SplitEvaluator(some, listener, stop, timer);
+    List<HeldOutAnswer> ofTest = new ArrayList<>();
+    List<HeldOutAnswer> pooled = new ArrayList<>();
+    Optional<EvaluationResult> test = Optional.empty();
+    try {
+      for (Fold fold : folds) {
+        pooled.addAll(heldOut(fold, evaluators.apply(List.of(networks.get(fold.number())))));
+      }
+      pooled.sort(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index));
+      test =
+          job.learnsTest()
+              ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())
+              : evaluators
+                  .apply(networks)
+                  .evaluate(
+                      job.test(),
+                      TrainingPhase.TEST,
+                      Fold.sampleOf(job).collectInto(ofTest, Split.TEST));
+    } finally {
+      if (test.isEmpty()) {
+        networks.forEach(Network::release);
+      }
+    }
+    return test.map(result -> finished(networks, training, result, ofTest, pooled, timer));
+  }
+
+  /** A continued training can be steered to end before its first epoch has given answers. */
+  private List<HeldOutAnswer> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
+    Target target = job.layout().target();
+    float[] kept = states.get(fold.number()).answers().toArray();
+    if (kept.length == 0) {
+      FoldAnswers late = new FoldAnswers(fold, target, false, null);
+      ofFold
+          .evaluate(fold.validation(), TrainingPhase.TEST, late::add)
+          .ifPresent(complete -> late.epochDone(1));
+      kept = late.kept();
+    }
+    return fold.heldOut(kept, target.outputs(), item -> true);
+  }
+
+  private Network network(FoldState fold, RunningTraining training) {
+    Network network = Network.initialise(job.layout(), training.hyperparameters());
+    network.restoreParameters(fold.kept());
+    return network;
+  }
+
+  private TrainingOutcome.Finished finished(
+      List<Network> networks,
+      RunningTraining training,
+      EvaluationResult test,
+      List<HeldOutAnswer> ofTest,
+      List<HeldOutAnswer> pooled,
+      PhaseTimer timer) {
+    EvaluationResult heldOut = job.layout().target().evaluate(pooled);
+    TrainingProgress end = training.progress();
+    return new TrainingOutcome.Finished(
+        networks,
+        end.epochsDone(),
+        end.iteration(),
+        end.lastLoss(),
+        end.validation(),
+        bestEpoch().map(epoch -> BestEpoch.better(Optional.empty(), epoch, heldOut)),
+        test,
+        end.itemsPerSecond(),
+        training.hyperparameters(),
+        end.workers(),
+        timer.times(),
+        Stream.concat(ofTest.stream(), pooled.stream()).toList(),
+        List.of());
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.TrainingJob;
+import java.util.List;
+
+/**
+ * Cuts a training with folds into stretches. They depend on the job alone, never on measured time.
+ * A position counts the iterations of the fold with the most training items; one with fewer leaves
+ * some of them out.
+ *
+ * @param items the most training items that a fold has
+ * @param length the iterations of a stretch, at most
+ */
+record FoldPlan(long items, int batchSize, long length) {
+  /** About half a second on one core. Costs are in uses of a parameter for one item. */
+  private static final double COST_OF_JOB = 2.5e9;
+
+  /** Building a network and sending it is to take at most a tenth of a job. */
+  private static final double COST_OF_JOB_PER_PARAMETER = 10_000;
+
+  private static final double COST_OF_OPTIMIZER = 10;
+  private static final double COST_OF_ITERATION = 1e6;
+
+  static FoldPlan of(TrainingJob job, List<Fold> folds) {
+    NetworkLayout layout = job.layout();
+    long items = folds.stream().mapToLong(fold -> fold.training().items()).max().orElseThrow();
+    int batchSize = job.hyperparameters().batchSize();
+    double uses =
+        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
+    double iteration =
+        uses * items / Math.ceil((double) items / batchSize)
+            + COST_OF_OPTIMIZER * layout.parameters()
+            + COST_OF_ITERATION;
+    double wanted = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameters());
+    return new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
+  }
+
+  long iterationsPerEpoch() {
+    return (items + batchSize - 1) / batchSize;
+  }
+
+  /** The end of the stretch that starts at a position, but not beyond the end of an epoch. */
+  long end(long from, long lastEpoch) {
+    long epoch = iterationsPerEpoch();
+    if (length >= epoch) {
+      // The first epoch is a stretch of its own, so that the curve begins soon.
+      long step = from < epoch ? epoch : length / epoch * epoch;
+      return Math.min(lastEpoch * epoch, (from / step + 1) * step);
+    }
+    long parts = (epoch + length - 1) / length;
+    long step = (epoch + parts - 1) / parts;
+    long inEpoch = from % epoch;
+    return from - inEpoch + Math.min(epoch, (inEpoch / step + 1) * step);
+  }
+
+  /**
+   * The iterations that a fold has made at a position. The last one of an epoch is never left out.
+   */
+  long iterationsOf(Fold fold, long position) {
+    long own = (fold.training().items() + batchSize - 1) / batchSize;
+    long epoch = iterationsPerEpoch();
+    return position / epoch * own + position % epoch * own / epoch;
+  }
+
+  /** How many epochs end in a stretch. */
+  long epochsOf(FoldJob.Stretch stretch) {
+    return stretch.to() / iterationsPerEpoch() - stretch.from() / iterationsPerEpoch();
+  }
+}

@@ -1,0 +1,69 @@
+package io.trainyard.engine.train.folds;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes all folds through one stretch after the other. A fold that has finished a stretch can go
+ * ahead with the next, so that no worker waits for the others. Not thread-safe.
+ */
+final class FoldQueue {
+  private final FoldLearner learner;
+  private final FoldWorkers workers;
+  private final Map<String, FoldResult> done = new HashMap<>();
+
+  FoldQueue(FoldLearner learner, FoldWorkers workers) {
+    this.learner = learner;
+    this.workers = workers;
+  }
+
+  /**
+   * Returns the result of each fold; empty if stopped.
+   *
+   * @param starts empty for new networks
+   * @param likelyNext its results are dropped if another stretch follows, as after steering
+   */
+  Optional<List<FoldResult>> finish(
+      List<FoldState> starts,
+      FoldJob.Stretch stretch,
+      FoldJob.@Nullable Stretch likelyNext,
+      BooleanSupplier stopped)
+      throws IOException {
+    List<FoldJob> jobs =
+        IntStream.range(0, learner.folds().size())
+            .mapToObj(
+                fold -> new FoldJob(fold, stretch, starts.isEmpty() ? null : starts.get(fold)))
+            .toList();
+    done.keySet().retainAll(jobs.stream().map(FoldJob::name).toList());
+    while (jobs.stream().anyMatch(this::isOpen)) {
+      Stream<FoldJob> ahead = jobs.stream().flatMap(job -> after(job, likelyNext));
+      List<FoldJob> open = Stream.concat(jobs.stream(), ahead).filter(this::isOpen).toList();
+      Optional<List<FoldResult>> results = workers.finishSome(open, stopped);
+      if (results.isEmpty()) {
+        return Optional.empty();
+      }
+      results.get().forEach(result -> done.put(result.report().job(), result));
+    }
+    return Optional.of(
+        jobs.stream().map(job -> Objects.requireNonNull(done.remove(job.name()))).toList());
+  }
+
+  private boolean isOpen(FoldJob job) {
+    return !done.containsKey(job.name());
+  }
+
+  private Stream<FoldJob> after(FoldJob job, FoldJob.@Nullable Stretch next) {
+    FoldResult result = done.get(job.name());
+    return next == null || result == null || result.end() == null
+        ? Stream.empty()
+        : Stream.of(new FoldJob(job.fold(), next, result.end()));
+  }
+}

@@ -1,0 +1,96 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.TrainingProgress;
+import io.trainyard.engine.train.TrainingSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * One fold between two jobs. Its arrays are in the heap, and nobody changes them.
+ *
+ * @param best the parameters after the best epoch; empty unless they are to become the model
+ * @param answers see {@link FoldAnswers}; empty before the first job of a continued training
+ */
+public record FoldState(
+    FoldProgress progress,
+    FloatArray parameters,
+    FloatArray moments,
+    FloatArray best,
+    FloatArray answers) {
+  static final FloatArray NOTHING = FloatArray.of(new float[0]);
+
+  TrainingSnapshot snapshot() {
+    return TrainingSnapshot.of(parameters, moments, progress.training())
+        .with(hasBest() ? best : null, null);
+  }
+
+  boolean hasBest() {
+    return best.length() > 0;
+  }
+
+  /** The parameters that would become a part of the model. */
+  FloatArray kept() {
+    return hasBest() ? best : parameters;
+  }
+
+  /** A copy of all folds, for a checkpoint. */
+  static TrainingSnapshot join(List<FoldState> folds, TrainingProgress run) {
+    return TrainingSnapshot.of(
+            joined(folds, FoldState::parameters), joined(folds, FoldState::moments), run)
+        .with(
+            folds.stream().allMatch(FoldState::hasBest) ? joined(folds, FoldState::best) : null,
+            new TrainingSnapshot.Folds(
+                folds.stream().map(FoldState::progress).toList(),
+                joined(folds, FoldState::answers)));
+  }
+
+  private static FloatArray joined(List<FoldState> folds, Function<FoldState, FloatArray> array) {
+    return FloatArray.joined(folds.stream().map(array).toList());
+  }
+
+  /** The opposite of {@link #join}; also for the networks of a training that is continued. */
+  static List<FoldState> split(TrainingSnapshot all, FoldLearner learner) {
+    int count = learner.folds().size();
+    TrainingSnapshot.Folds known =
+        Objects.requireNonNullElseGet(all.folds(), () -> continued(all, learner));
+    FloatArray best = Objects.requireNonNullElse(all.bestParameters(), NOTHING);
+    List<FoldState> folds = new ArrayList<>();
+    int firstAnswer = 0;
+    for (FoldProgress progress : known.progress()) {
+      int fold = folds.size();
+      folds.add(
+          new FoldState(
+              progress,
+              part(all.network().parameters(), fold, count),
+              part(all.network().updater(), fold, count),
+              part(best, fold, count),
+              known.answers().slice(firstAnswer, progress.answers())));
+      firstAnswer += progress.answers();
+    }
+    return folds;
+  }
+
+  private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldLearner learner) {
+    int epochs = all.progress().epochsDone();
+    FoldPlan plan = learner.plan();
+    // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
+    long position = all.network().updater().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
+    return new TrainingSnapshot.Folds(
+        learner.folds().stream()
+            .map(
+                fold ->
+                    TrainingProgress.atEndOfEpoch(
+                        epochs, Math.max(1, plan.iterationsOf(fold, position))))
+            .map(start -> new FoldProgress(start, List.of(), 0, null))
+            .toList(),
+        NOTHING);
+  }
+
+  private static FloatArray part(FloatArray all, int fold, int count) {
+    int length = all.length() / count;
+    return all.slice(fold * length, length);
+  }
+}

@@ -1,0 +1,238 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.engine.train.LossCurve;
+import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.Stopwatch;
+import io.trainyard.engine.train.SuspensionTimer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.TrainingProgress;
+import io.trainyard.engine.train.TrainingSnapshot;
+import io.trainyard.engine.train.TrainingTally;
+import io.trainyard.engine.train.ValidationHistory;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.WorkerCounts;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a training with folds on the calling thread. Its listener sees one training, whose figures
+ * are the means over the folds. It moves, is steered and can be copied only between stretches.
+ */
+public final class FoldTraining implements RunningTraining {
+  /** With more parameters in all folds, the heap has no room for folds that go ahead. */
+  private static final long MOST_PARAMETERS_AHEAD = FoldLearner.MOST_PARAMETERS / 2;
+
+  private final TrainingJob job;
+  private final TrainingListener listener;
+  private final SuspensionTimer stopSignal;
+  private final FoldLearner learner;
+  private final FoldQueue queue;
+  private final LossCurve curve;
+  private final ValidationHistory validations;
+  private final TrainingTally tally;
+  private final WorkerCounts workers;
+  private final FallbackFolds fallback;
+  private final Stopwatch watch;
+  private final PhaseTimer timer;
+  private List<FoldState> folds = List.of();
+  private Set<String> lastWorkers = Set.of();
+  private double epochSeconds;
+
+  public FoldTraining(
+      TrainingJob job,
+      TrainingListener listener,
+      StopSignal stop,
+      SteeringSource steering,
+      FoldLearner learner,
+      FoldWorkers others,
+      LongSupplier ticker) {
+    TrainingProgress from = job.startProgress();
+    this.job = job;
+    this.listener = listener;
+    this.stopSignal = new SuspensionTimer(stop, ticker);
+    this.learner = learner;
+    this.queue = new FoldQueue(learner, others);
+    this.curve = new LossCurve(learner.plan().items(), learner.plan().batchSize());
+    this.validations = new ValidationHistory(job, null);
+    this.tally = new TrainingTally(job, validations, curve, listener, steering);
+    this.workers = new WorkerCounts(HelperWorkers.NONE, from.workers());
+    this.fallback = new FallbackFolds(job);
+    this.watch = new Stopwatch(ticker, 0);
+    this.timer = new PhaseTimer(ticker);
+    this.epochSeconds = from.epoch().seconds();
+  }
+
+  @Override
+  public TrainingProgress progress() {
+    double seconds = job.startProgress().seconds() + timer.seconds(TrainingPhase.TRAIN);
+    return tally.progress(epochSeconds, seconds, workers.changes());
+  }
+
+  @Override
+  public Hyperparameters hyperparameters() {
+    return tally.hyperparameters();
+  }
+
+  @Override
+  public TrainingSnapshot copyState() {
+    return FoldState.join(folds, progress());
+  }
+
+  @Override
+  public void release() {
+    folds = List.of();
+  }
+
+  public TrainingOutcome run() throws IOException {
+    TrainingProgress.Divergence before = job.startProgress().divergence();
+    if (before != null) {
+      return TrainingOutcome.Diverged.again(
+          before, hyperparameters().learningRate(), job.resumeFrom().orElseThrow());
+    }
+    job.resumeFrom().ifPresent(this::restore);
+    listener.phaseStarted(TrainingPhase.TRAIN);
+    while (tally.hasNextEpoch()) {
+      Optional<TrainingOutcome> outcome = trainStretch();
+      if (outcome.isPresent()) {
+        tally.completeCurve();
+        return outcome.get();
+      }
+    }
+    tally.reportIfStoppedEarly(job.layout().target().metric());
+    return test();
+  }
+
+  private void restore(TrainingSnapshot state) {
+    folds = FoldState.split(state, learner);
+    state.network().release();
+    fallback.offer(folds, progress());
+  }
+
+  /** Returns an outcome only if the training ended within the stretch. */
+  private Optional<TrainingOutcome> trainStretch() throws IOException {
+    if (isStopped()) {
+      return Optional.of(new TrainingOutcome.Stopped(this));
+    }
+    var unused = tally.applySteering();
+    FoldJob.Stretch stretch = stretchFrom(tally.position(), tally.iterationsUntilSteering());
+    boolean wasSlow = learner.hasUsedSlowLayers();
+    watch.reset();
+    watch.start();
+    Optional<List<FoldResult>> results =
+        queue.finish(folds, stretch, likelyAfter(stretch), this::isStopped);
+    watch.stop();
+    if (!wasSlow && learner.hasUsedSlowLayers()) {
+      listener.slowLayersUsed();
+    }
+    return results.isEmpty()
+        ? Optional.of(new TrainingOutcome.Stopped(this))
+        : accept(stretch, results.get());
+  }
+
+  private boolean isStopped() {
+    listener.stepDone(TrainingPhase.TRAIN);
+    boolean stopRequested = stopSignal.isStopRequested();
+    watch.exclude(stopSignal.blockedNanos());
+    return stopRequested;
+  }
+
+  /** A stretch ends where the training could stop early, so that it never goes too far. */
+  private FoldJob.Stretch stretchFrom(long from, long mostIterations) {
+    Hyperparameters now = hyperparameters();
+    long last =
+        Math.min(now.epochs(), validations.earliestStop(tally.epochsDone()).orElse(now.epochs()));
+    long iterations = Math.min(mostIterations, learner.plan().end(from, last) - from);
+    return new FoldJob.Stretch(from, from + iterations, now.epochs(), now.learningRate());
+  }
+
+  private FoldJob.@Nullable Stretch likelyAfter(FoldJob.Stretch stretch) {
+    FoldJob.Stretch next = stretchFrom(stretch.to(), Long.MAX_VALUE);
+    boolean predictable = validations.earliestStop(tally.epochsDone()).isEmpty();
+    boolean fits = learner.folds().size() * job.layout().parameters() <= MOST_PARAMETERS_AHEAD;
+    boolean ends = stretch.to() == stretch.epochs() * learner.plan().iterationsPerEpoch();
+    return predictable && fits && !ends ? next : null;
+  }
+
+  private Optional<TrainingOutcome> accept(FoldJob.Stretch stretch, List<FoldResult> results) {
+    List<FoldResult.Report> reports = results.stream().map(FoldResult::report).toList();
+    Optional<FoldResult.Report> diverged =
+        reports.stream()
+            .filter(report -> report.divergedLoss() != null)
+            .min(Comparator.comparingInt(report -> report.steps().size()));
+    if (diverged.isPresent()) {
+      return Optional.of(
+          diverged(
+              tally.iteration() + Math.max(1, diverged.get().steps().size()),
+              Double.parseDouble(Objects.requireNonNull(diverged.get().divergedLoss()))));
+    }
+    folds = results.stream().map(result -> Objects.requireNonNull(result.end())).toList();
+    countWorkers(reports);
+    count(new FoldMeans(learner, stretch, reports), watch.seconds());
+    fallback.offer(folds, progress());
+    listener.checkpointPossible(this, tally.epoch().iterations() == 0);
+    return Optional.empty();
+  }
+
+  /** A worker counts for two stretches, because it does not get a job of each. */
+  private void countWorkers(List<FoldResult.Report> reports) {
+    Set<String> now = reports.stream().map(FoldResult.Report::worker).collect(Collectors.toSet());
+    workers.note(
+        tally.iteration(),
+        (int) Stream.concat(now.stream(), lastWorkers.stream()).distinct().count());
+    lastWorkers = now;
+  }
+
+  private void count(FoldMeans means, double seconds) {
+    long from = means.stretch().from();
+    List<LearnedBatch> batches =
+        LongStream.range(from, means.stretch().to()).mapToObj(means::batchAt).toList();
+    timer.add(TrainingPhase.TRAIN, Math.round(seconds * 1e9));
+    curve.startAt(0);
+    curve.roundEnded(batches, seconds);
+    int epochs = 0;
+    for (int i = 0; i < batches.size(); i++) {
+      tally.count(batches.get(i), means.scoreAt(from + i));
+      epochSeconds += seconds / batches.size();
+      if (tally.iterationsLeftInEpoch() == 0) {
+        tally.endEpoch(Optional.of(means.validation(epochs++)), epochSeconds);
+        epochSeconds = 0;
+      }
+    }
+  }
+
+  private TrainingOutcome test() throws IOException {
+    FoldModel model = new FoldModel(job, learner.folds(), folds);
+    if (model.bestEpoch().filter(best -> best < tally.epochsDone()).isPresent()) {
+      listener.lastStateEnds(this);
+    }
+    listener.phaseStarted(TrainingPhase.TEST);
+    Optional<TrainingOutcome.Finished> finished = model.test(this, listener, stopSignal, timer);
+    if (finished.isPresent() && finished.get().test().hasDiverged()) {
+      finished.get().release();
+      return diverged(tally.iteration(), finished.get().test().loss());
+    }
+    return finished.isPresent() ? finished.get() : new TrainingOutcome.Stopped(this);
+  }
+
+  private TrainingOutcome diverged(long at, double loss) {
+    return new TrainingOutcome.Diverged(
+        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(tally, at, loss));
+  }
+}

@@ -1,0 +1,46 @@
+package io.trainyard.engine.train.folds;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.SplitEvaluator;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Says which items have their answers kept, so that these need bounded memory.
+ *
+ * @param share of all items, from 0 to 1
+ */
+public record HeldOutSample(double share, int outputs) {
+  private static final int MOST_ITEMS = 20_000;
+  private static final int MOST_NUMBERS = 2_000_000;
+
+  /** Its multiples spread evenly, and have no period that the order of the classes could share. */
+  private static final double GOLDEN_RATIO = 0.6180339887498949;
+
+  public static HeldOutSample of(long items, int outputs) {
+    double most = Math.min(MOST_ITEMS, MOST_NUMBERS / outputs);
+    return new HeldOutSample(Math.min(1, most / Math.max(1, items)), outputs);
+  }
+
+  /** Whether all answers are kept, without which folds cannot learn the test items. */
+  public static boolean keepsAll(long items, int outputs) {
+    return of(items, outputs).share() == 1;
+  }
+
+  boolean contains(long index) {
+    return index * GOLDEN_RATIO % 1 < share;
+  }
+
+  /** Adds the answers for the sampled items of a split to a list. */
+  public SplitEvaluator.Answers collectInto(List<HeldOutAnswer> kept, Split split) {
+    return (first, batch, answers) -> {
+      for (int item = 0; item < batch.items(); item++) {
+        if (contains(first + item)) {
+          float[] answer = Arrays.copyOfRange(answers, item * outputs, (item + 1) * outputs);
+          kept.add(new HeldOutAnswer(split, first + item, batch.labelOf(item), answer));
+        }
+      }
+    };
+  }
+}

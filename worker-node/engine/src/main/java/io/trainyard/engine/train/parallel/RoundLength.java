@@ -1,0 +1,39 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.engine.model.NetworkLayout;
+
+/**
+ * The iterations of a round. They depend on the job alone, never on measured time, because the
+ * result of a training depends on them. Costs are for one parameter, in units of the time that one
+ * use of it takes in learning an item.
+ */
+public final class RoundLength {
+  /** Smaller networks are exchanged in milliseconds; the architecture fixes their rounds. */
+  static final long LARGE_NETWORK = 3_000_000;
+
+  /** The exchange is to take about a tenth of a round. */
+  private static final double COST_OF_ROUND = 3_300;
+
+  private static final double COST_OF_OPTIMIZER = 10;
+
+  /** Enough where an iteration of a large network takes long beside its exchange. */
+  private static final int SHORTEST = 10;
+
+  /** The workers' networks drift apart, and the curve and requests wait for the end of a round. */
+  private static final int LONGEST = 100;
+
+  private RoundLength() {}
+
+  public static int of(NetworkLayout layout, int batchSize, int shares) {
+    if (shares == 1) {
+      return 1;
+    }
+    if (layout.parameters() <= LARGE_NETWORK) {
+      return layout.architecture().iterationsPerRound();
+    }
+    double uses =
+        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
+    double iteration = COST_OF_OPTIMIZER + uses / layout.parameters() * batchSize / shares;
+    return (int) Math.max(SHORTEST, Math.min(LONGEST, Math.ceil(COST_OF_ROUND / iteration)));
+  }
+}

@@ -1,0 +1,20 @@
+package io.trainyard.engine.train.parallel;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Learns one worker's share of a round: the same items of each batch, whoever learns them. */
+public interface ShareLearner {
+  /**
+   * Learns a share from the network's current state, and leaves the round's last learning rate in
+   * it.
+   *
+   * @param stopped called before each iteration except the first, and while items are skipped
+   * @return the loss of each iteration; empty if the learning was stopped within the round
+   */
+  Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
+
+  /** The size of a whole batch of a round; the last one of an epoch may be smaller. */
+  int itemsOf(Round round, int iteration);
+}

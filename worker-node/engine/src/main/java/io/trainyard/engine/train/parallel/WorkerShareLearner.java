@@ -1,0 +1,180 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.augmentation.PictureAugmentation;
+import io.trainyard.data.item.augmentation.PictureAugmenter;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.train.ColumnSample;
+import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.TrainingPhase;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Learns shares with the engine's network. Not thread-safe. */
+public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
+  private final Network network;
+  private final SplitData training;
+  private final int batchSize;
+  private final long seed;
+  private final PhaseTimer timer;
+  private final Batch batch;
+  private boolean classesWeighed;
+  private final @Nullable PictureAugmenter augmenter;
+  private @Nullable ItemStream stream;
+  private @Nullable Score[] scores = new Score[0];
+  private int epoch;
+  private long position;
+
+  /**
+   * @param hyperparameters of the run: the size of a whole batch, of which each share is a part,
+   *     the seed, which determines the order of the items in each epoch, and the augmentation
+   */
+  public WorkerShareLearner(
+      Network network, SplitData training, Hyperparameters hyperparameters, PhaseTimer timer) {
+    this.network = network;
+    this.training = training;
+    this.batchSize = hyperparameters.batchSize();
+    this.seed = hyperparameters.seed();
+    this.timer = timer;
+    this.batch = network.newBatch((int) Math.min(batchSize, training.items()));
+    this.augmenter = augmenter(hyperparameters, network.layout());
+    if (augmenter != null) {
+      batch.augmentWith(augmenter);
+    }
+  }
+
+  private static @Nullable PictureAugmenter augmenter(
+      Hyperparameters hyperparameters, NetworkLayout layout) {
+    PictureAugmentation changes = PictureAugmentation.of(hyperparameters, layout.model());
+    return changes.isNone()
+        ? null
+        : new PictureAugmenter(changes, layout.itemShape(), hyperparameters.seed());
+  }
+
+  @Override
+  public Optional<double[]> learn(Round round, int share, BooleanSupplier stopped)
+      throws IOException {
+    if (!weighClasses(stopped)) {
+      return Optional.empty();
+    }
+    if (network.needsColumnsFitted()) {
+      // An open stream would keep a second window of chunks in memory.
+      close();
+      ColumnSample.showTo(network, training);
+    }
+    double[] losses = new double[round.iterations()];
+    scores = new Score[losses.length];
+    for (int i = 0; i < losses.length; i++) {
+      if (i > 0 && stopped.getAsBoolean()) {
+        return Optional.empty();
+      }
+      long first = (round.firstIteration() + i) * batchSize;
+      int size = itemsOf(round, i);
+      int from = round.shareStart(size, share);
+      int to = round.shareStart(size, share + 1);
+      if (to == from) {
+        // The batch has fewer items than there are shares.
+        network.skipIteration();
+        continue;
+      }
+      Optional<ItemStream> items = seek(round.epoch(), first + from, stopped);
+      if (items.isEmpty()) {
+        return Optional.empty();
+      }
+      Batch part = loadBatch(items.get(), to - from);
+      network.setLearningRate(round.learningRates().get(i));
+      losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part, round.shares()));
+      scores[i] = network.trainingScore();
+    }
+    return Optional.of(losses);
+  }
+
+  /**
+   * Sets the class weights before the first iteration.
+   *
+   * @return false if stopped
+   */
+  private boolean weighClasses(BooleanSupplier stopped) throws IOException {
+    if (!classesWeighed && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
+      Optional<float[]> weights =
+          ClassWeights.balanced(training, network.layout().target().outputs(), stopped);
+      weights.ifPresent(network::setClassWeights);
+      classesWeighed = weights.isPresent();
+      return classesWeighed;
+    }
+    return true;
+  }
+
+  @Override
+  public int itemsOf(Round round, int iteration) {
+    long first = (round.firstIteration() + iteration) * batchSize;
+    return (int) Math.min(batchSize, training.items() - first);
+  }
+
+  /** The network's training score at an iteration of the share that was learned last. */
+  public @Nullable Score scoreAt(int iteration) {
+    return scores[iteration];
+  }
+
+  private Batch loadBatch(ItemStream from, int items) throws IOException {
+    batch.setLimit(items);
+    if (augmenter != null) {
+      augmenter.moveTo(epoch, position);
+    }
+    timer.time(TrainingPhase.LOAD, () -> from.next(batch));
+    position += batch.items();
+    return batch;
+  }
+
+  /**
+   * Moves to an item of an epoch, in steps of at most one batch.
+   *
+   * @param stopped called before each step
+   * @return the stream from that item on; empty if stopped
+   */
+  public Optional<ItemStream> seek(int wantedEpoch, long item, BooleanSupplier stopped)
+      throws IOException {
+    ItemStream open = stream;
+    if (open != null && epoch == wantedEpoch && position > item && open.rewind(position - item)) {
+      position = item;
+    }
+    if (open == null || epoch != wantedEpoch || position > item) {
+      close();
+      open = training.shuffled(seed, wantedEpoch);
+      stream = open;
+      epoch = wantedEpoch;
+      position = 0;
+    }
+    while (position < item) {
+      if (stopped.getAsBoolean()) {
+        return Optional.empty();
+      }
+      skip(open, Math.min(item - position, batch.capacity()));
+    }
+    return Optional.of(open);
+  }
+
+  private void skip(ItemStream open, long items) throws IOException {
+    if (timer.time(TrainingPhase.LOAD, () -> open.skip(items)) < items) {
+      throw new IllegalArgumentException(
+          "the data has fewer items than the training has already learned");
+    }
+    position += items;
+  }
+
+  @Override
+  public void close() {
+    if (stream != null) {
+      stream.close();
+      stream = null;
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.node.dataset.loading;
+
+import io.trainyard.data.item.ChunkSize;
+
+/**
+ * How much of a dataset a worker holds in memory.
+ *
+ * @param heldBytes a dataset up to this size is held completely and shuffled as a whole
+ * @param windowChunks number of chunks within which a larger dataset is shuffled
+ */
+public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
+  private static final long GIB = 1L << 30;
+
+  public DatasetMemoryLimits {
+    if (heldBytes < 0 || windowChunks < 1) {
+      throw new IllegalArgumentException("invalid limits: " + heldBytes + ", " + windowChunks);
+    }
+  }
+
+  /**
+   * The default for the bytes to hold: two fifths of the heap, at most 1 GiB.
+   *
+   * @param heapBytes maximum size of the heap
+   */
+  public static long defaultHeldBytes(long heapBytes) {
+    return Math.min(GIB, heapBytes / 5 * 2);
+  }
+
+  boolean fits(long chunks) {
+    return chunks * ChunkSize.MAX_BYTES <= heldBytes;
+  }
+
+  /** Whether this worker can shuffle as many chunks together as another one does. */
+  boolean allowsWindow(int chunks) {
+    return chunks <= streamedWindow() || fits(chunks + 1L);
+  }
+
+  /**
+   * The number of chunks among which a streamed dataset is shuffled. With the next chunk, which is
+   * loaded ahead, they take no more memory than the largest dataset that is held completely, even
+   * if the disk has no space for them.
+   */
+  int streamedWindow() {
+    if (heldBytes == 0) {
+      return windowChunks;
+    }
+    return (int) Math.max(1, Math.min(windowChunks, heldBytes / ChunkSize.MAX_BYTES - 1));
+  }
+}

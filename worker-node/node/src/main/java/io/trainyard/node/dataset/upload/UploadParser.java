@@ -1,0 +1,118 @@
+package io.trainyard.node.dataset.upload;
+
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.idx.IdxDatasetReader;
+import io.trainyard.data.idx.IdxFilePaths;
+import io.trainyard.data.idx.IdxFileSizeLimit;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.table.column.UnclearLabelException;
+import io.trainyard.node.dataset.FreeDiskCheck;
+import io.trainyard.node.service.DatasetUpload;
+import io.trainyard.node.service.DatasetUpload.Content;
+import io.trainyard.node.service.UploadedFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an upload with the reader for its format. Blocking. Safe for use by any thread. */
+public final class UploadParser {
+  private final FreeDiskCheck disk;
+
+  public UploadParser(FreeDiskCheck disk) {
+    this.disk = disk;
+  }
+
+  /**
+   * Reads an upload; throws INVALID_DATASET if it cannot be used at all.
+   *
+   * @param folder for unpacked files, which are needed until the result is closed
+   */
+  public ParsedDataset read(DatasetUpload upload, Path folder) {
+    try {
+      ParsedDataset dataset = readOrGuess(upload, folder);
+      if (upload.options().predict() == LabelKind.TAGS
+          && TagLabel.of(dataset.preparation()) == null) {
+        dataset.close();
+        throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, upload.name());
+      }
+      return dataset;
+    } catch (IOException e) {
+      // Most reads fail because the disk is full, and that message is clearer.
+      disk.check();
+      throw new TrainyardException(
+          ErrorCode.INVALID_DATASET, "The files cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private ParsedDataset readOrGuess(DatasetUpload upload, Path folder) throws IOException {
+    try {
+      return read(upload.content(), upload.options(), folder);
+    } catch (UnclearLabelException unclear) {
+      if (upload.ask()) {
+        throw unclear;
+      }
+      return read(upload.content(), unclear.guess(upload.options()), folder)
+          .with(unclear.warning());
+    }
+  }
+
+  private ParsedDataset read(Content content, UploadOptions options, Path folder)
+      throws IOException {
+    StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
+    if (content instanceof Content.Idx idx) {
+      String group = LabelChoice.of(options).group();
+      if (group != null && !group.equals(UploadOptions.NO_GROUP)) {
+        throw DatasetErrors.invalidOption(
+            "group",
+            "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
+      }
+      if (options.series().wantsSeries()) {
+        throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");
+      }
+      IdxFilePaths files =
+          new IdxFilePaths(
+              idx.trainImages(), idx.trainLabels(), idx.testImages(), idx.testLabels(), idx.name());
+      return IdxDatasetReader.read(files, folder, limits, HoldOut.of(options));
+    }
+    if (content instanceof Content.Csv csv) {
+      return DataKinds.read(
+          new Upload(
+              Upload.SentAs.TABLE,
+              toUploadFile(csv.table()),
+              toOptionalFile(csv.test()),
+              options,
+              folder,
+              limits));
+    }
+    Content.Pictures zip = (Content.Pictures) content;
+    return DataKinds.read(
+        new Upload(
+            Upload.SentAs.ARCHIVE,
+            toUploadFile(zip.archive()),
+            toOptionalFile(zip.test()),
+            options,
+            folder,
+            limits));
+  }
+
+  private static DatasetFile toUploadFile(UploadedFile file) {
+    return new DatasetFile(file.path(), file.name());
+  }
+
+  private static Optional<DatasetFile> toOptionalFile(@Nullable UploadedFile file) {
+    return Optional.ofNullable(file).map(UploadParser::toUploadFile);
+  }
+}

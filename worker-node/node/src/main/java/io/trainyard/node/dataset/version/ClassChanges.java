@@ -1,0 +1,122 @@
+package io.trainyard.node.dataset.version;
+
+import static io.trainyard.node.dataset.version.VersionErrors.invalid;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.table.cell.WordIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The names of classes on their way from the base, which a request was written for, over the
+ * parent, which it is applied to, to the new version. Used by one thread.
+ */
+final class ClassChanges {
+  private final List<String> base;
+  private final List<Map<String, String>> between;
+  private final Map<String, String> requested;
+  private final Map<String, String> renames = new TreeMap<>();
+  private final List<String> conflicts = new ArrayList<>();
+  private final List<String> names = new ArrayList<>();
+  private final WordIndex spellings;
+
+  /**
+   * @param between what the versions after the base, up to the parent, have renamed
+   */
+  ClassChanges(
+      DatasetManifest base,
+      DatasetManifest parent,
+      List<Map<String, String>> between,
+      Map<String, String> requested) {
+    this.base = base.labels();
+    this.between = between;
+    this.requested = requested;
+    if (!requested.isEmpty() && NumberLabel.of(base.preparation()) != null) {
+      throw invalid("classes", "The label of this dataset is a number, so it has no classes.");
+    }
+    requested.forEach((old, name) -> rename(old, name.strip(), parent));
+    parent.labels().stream().map(this::renamed).distinct().forEach(names::add);
+    this.spellings = WordIndex.of(names);
+  }
+
+  private void rename(String old, String name, DatasetManifest parent) {
+    if (!base.contains(old)) {
+      throw invalid(
+          "classes", "There is no class \"%s\"; the classes are %s.", old, String.join(", ", base));
+    }
+    if (!ClassNumbering.isValidName(name)
+        || (TagLabel.of(parent.preparation()) != null && name.contains(TagLabel.JOINER))) {
+      throw invalid(
+          "classes",
+          "The new name of \"%s\" must have 1 to 80 printable characters, and a tag no |.",
+          old);
+    }
+    String target = isKept(name) ? carried(name) : name;
+    if (old.equals(name) || carried(old).equals(target)) {
+      return;
+    }
+    // A name that only the parent has would merge two classes that nobody has compared.
+    if (!carried(old).equals(old) || (!base.contains(name) && parent.labels().contains(name))) {
+      conflicts.add("class:" + old);
+    } else if (parent.labels().contains(old)) {
+      renames.put(old, target);
+    }
+  }
+
+  private boolean isKept(String name) {
+    return base.contains(name) && !requested.containsKey(name);
+  }
+
+  /** What the parent calls a class of the base. */
+  String carried(String name) {
+    String now = name;
+    for (Map<String, String> step : between) {
+      now = step.getOrDefault(now, now);
+    }
+    return now;
+  }
+
+  /** What the new version calls a class of the parent. */
+  String renamed(String name) {
+    return renames.getOrDefault(name, name);
+  }
+
+  /** The class that a label of the request means. It is a new one unless only its spelling is. */
+  String given(String written) {
+    String name =
+        requested.containsValue(written)
+            ? written
+            : requested.getOrDefault(written, written).strip();
+    String now = isKept(name) ? renamed(carried(name)) : name;
+    int known = names.contains(now) ? names.indexOf(now) : spellings.findSpelling(now);
+    if (known >= 0) {
+      return names.get(known);
+    }
+    if (names.size() == ClassNumbering.MAX_CLASSES) {
+      throw VersionErrors.refused(
+          "A dataset can have at most " + ClassNumbering.MAX_CLASSES + " classes.");
+    }
+    names.add(now);
+    spellings.add(now);
+    return now;
+  }
+
+  /** Those of the parent in their order, then the new ones. Some may have no items. */
+  List<String> names() {
+    return names;
+  }
+
+  /** From the parent to the new version. */
+  Map<String, String> renames() {
+    return renames;
+  }
+
+  List<String> conflicts() {
+    return conflicts;
+  }
+}

@@ -1,0 +1,178 @@
+package io.trainyard.node.master.assessment;
+
+import com.jcraft.jogg.Page;
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.engine.model.Attachment;
+import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.service.Assessments;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ref.SoftReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads assessments from model files, and adds the items that they refer to. Thread-safe. */
+public final class AssessmentService implements Assessments {
+
+  private final Supplier<RunRegistry> registry;
+  private final StoredModelLoader.Blobs blobs;
+  private final AssessedItemLoader.Items items;
+  private final Function<String, List<String>> warnings;
+  private final ImprovementFinder improvements;
+
+  /** Users page through one assessment. Soft, because it can have many mistakes. */
+  private volatile SoftReference<Stored> last = new SoftReference<>(null);
+
+  private volatile SoftReference<ItemLister> lastLister = new SoftReference<>(null);
+
+  private record Stored(RunResult result, String datasetId, Assessment assessment) {}
+
+  /**
+   * @param warnings those of a dataset; throws DATASET_NOT_FOUND
+   */
+  public AssessmentService(
+      Supplier<RunRegistry> registry,
+      StoredModelLoader.Blobs blobs,
+      AssessedItemLoader.Items items,
+      Function<String, List<String>> warnings,
+      Function<String, Optional<VersionChain>> versions) {
+    this.registry = registry;
+    this.blobs = blobs;
+    this.items = items;
+    this.warnings = warnings;
+    this.improvements = new ImprovementFinder(blobs, versions);
+  }
+
+  @Override
+  public Improvement improvement(String model, @Nullable String since) throws IOException {
+    return improvements.find(registry.get(), model, since);
+  }
+
+  @Override
+  public Assessment assessment(String model, int limit, int offset) throws IOException {
+    Run run = new ModelResolver(registry.get()).runWithModel(model);
+    Stored stored = stored(run);
+    boolean decided = run.annotations().threshold() != null;
+    List<Finding> open =
+        stored.assessment().findings().stream()
+            .filter(one -> !(decided && one.remedy().action().equals(Remedy.THRESHOLD)))
+            .toList();
+    return new AssessedItemLoader(items, stored.datasetId())
+        .page(stored.assessment().withFindings(open), limit, offset)
+        .withVerdict();
+  }
+
+  @Override
+  public ItemList items(String dataset, ItemFilter filter, Page page) throws IOException {
+    if (filter.model() == null) {
+      return lister(dataset).page(filter, null, index -> KnownAnswers.NONE, page);
+    }
+    Run run = new ModelResolver(registry.get()).runWithModel(filter.model());
+    if (!dataset.equals(run.datasetId())) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "model",
+          "The model has learned another dataset, or another version of this one.");
+    }
+    return lister(dataset)
+        .page(
+            filter,
+            run.result(),
+            index -> new KnownAnswers(stored(run).assessment(), improvements.answersOf(run), index),
+            page);
+  }
+
+  private ItemLister lister(String dataset) {
+    ItemLister lister = lastLister.get();
+    if (lister == null || !lister.dataset().equals(dataset)) {
+      VersionChain stored =
+          improvements
+              .datasets()
+              .apply(dataset)
+              .orElseThrow(
+                  () ->
+                      new TrainyardException(
+                          ErrorCode.DATASET_NOT_FOUND, "The dataset has been removed."));
+      lister = new ItemLister(dataset, stored, items);
+      lastLister = new SoftReference<>(lister);
+    }
+    return lister;
+  }
+
+  private Stored stored(Run run) throws IOException {
+    RunResult result = Objects.requireNonNull(run.result());
+    Stored stored = last.get();
+    if (stored == null || !stored.result().equals(result)) {
+      stored = read(run, result);
+      last = new SoftReference<>(stored);
+    }
+    return stored;
+  }
+
+  private Stored read(Run run, RunResult result) throws IOException {
+    Path copy = Files.createTempFile("trainyard-assessment", ".zip");
+    try {
+      download(run, result.modelId(), copy);
+      ModelProvenance provenance = ModelFile.readProvenance(copy);
+      Assessment stored =
+          ModelFile.readAttachment(copy, Attachment.ASSESSMENT, Assessment.class)
+              .orElseGet(() -> Assessment.of(result, provenance.labels()));
+      List<Finding> findings =
+          Stream.concat(leak(provenance.datasetId()).stream(), result.findings().stream()).toList();
+      return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
+    } finally {
+      PatientFiles.delete(copy);
+    }
+  }
+
+  private Optional<Finding> leak(String dataset) {
+    try {
+      return LeakFinding.of(warnings.apply(dataset));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public SimilarPictures withPictures(SimilarPictures positions) {
+    return new SimilarPictures(
+        positions.dataset(),
+        new AssessedItemLoader(items, positions.dataset()).filled(positions.pictures()));
+  }
+
+  private void download(Run run, String modelId, Path copy) throws IOException {
+    try (OutputStream out = Files.newOutputStream(copy)) {
+      if (!blobs.copyTo(modelId, out)) {
+        throw new TrainyardException(
+            ErrorCode.MODEL_NOT_FOUND,
+            "The file of run " + run.id() + "'s model does not exist any more.");
+      }
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package io.trainyard.node.master.assessment;
+
+import io.trainyard.contract.dataset.StoredVersion;
+import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.assessment.ImprovementWords;
+import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.engine.assessment.PairedAnswers;
+import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a model with one of an earlier version of its dataset. Blocking; thread-safe. */
+public record ImprovementFinder(
+    StoredModelLoader.Blobs answers, Function<String, Optional<VersionChain>> datasets) {
+  /** For each version. */
+  private static final int MOST_OTHERS = 5;
+
+  Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
+    ModelResolver models = new ModelResolver(registry);
+    Run run = models.runWithModel(model);
+    List<VersionChain> chain =
+        Optional.ofNullable(run.datasetId())
+            .flatMap(datasets)
+            .map(own -> own.newestFirst().toList())
+            .orElse(List.of());
+    List<String> earlier =
+        chain.stream()
+            .limit(Math.max(0, chain.size() - 1))
+            .map(later -> step(later).info().parent())
+            .toList();
+    Run other =
+        since == null
+            ? earlierRun(registry, run, earlier).orElse(null)
+            : models.runWithModel(since);
+    if (other == null) {
+      return ImprovementWords.unknown("", 0, Improvement.NO_EARLIER_MODEL);
+    }
+    int steps = earlier.indexOf(datasetOf(other)) + 1;
+    if (chain.isEmpty() || (steps == 0 && !datasetOf(other).equals(datasetOf(run)))) {
+      return ImprovementWords.unknown(other.id(), 0, Improvement.OTHER_DATASET);
+    }
+    return compare(registry, other, run, chain.subList(0, steps + 1));
+  }
+
+  /** The run that this one comes from, or else the newest of the nearest version that has one. */
+  public static Optional<Run> earlierRun(RunRegistry registry, Run run, List<String> versions) {
+    Stream<Run> ancestors =
+        Stream.iterate(
+                Optional.of(run),
+                Optional::isPresent,
+                child ->
+                    child
+                        .map(one -> one.submission().parent())
+                        .map(Lineage::runId)
+                        .flatMap(registry::find))
+            // Imported runs can name each other.
+            .limit(registry.runs().size())
+            .map(Optional::orElseThrow);
+    Stream<Run> others =
+        versions.stream()
+            .flatMap(id -> registry.newestFirst().filter(one -> id.equals(one.datasetId())));
+    return Stream.concat(ancestors, others)
+        .filter(one -> one.hasModel() && versions.contains(datasetOf(one)))
+        .findFirst();
+  }
+
+  /** The chain goes from the version of the later run to that of the earlier one. */
+  private Improvement compare(
+      RunRegistry registry, Run earlier, Run later, List<VersionChain> chain) throws IOException {
+    Optional<ModelAnswers> before = answersOf(earlier);
+    Optional<ModelAnswers> after = answersOf(later);
+    if (before.isEmpty() || after.isEmpty()) {
+      return ImprovementWords.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
+    }
+    VersionChain now = chain.get(0);
+    int firstAdded = chain.get(chain.size() - 1).items().nextId();
+    int firstTested = now.items().position(Split.TEST, 0);
+    PairedAnswers.History history =
+        new PairedAnswers.History(
+            otherAnswers(registry, earlier, chain),
+            position -> now.items().idAt(position) >= firstAdded,
+            position -> position >= firstTested && now.manifest().testDrawn() == null);
+    return new PairedAnswers(translated(before.get(), chain), after.get(), history)
+        .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes(chain)));
+  }
+
+  /** Any model that was there before a change may have suggested it. */
+  private List<ModelAnswers> otherAnswers(
+      RunRegistry registry, Run compared, List<VersionChain> chain) throws IOException {
+    List<ModelAnswers> others = new ArrayList<>();
+    for (int steps = 1; steps < chain.size(); steps++) {
+      String version = step(chain.get(steps - 1)).info().parent();
+      List<VersionChain> since = chain.subList(0, steps + 1);
+      List<Run> runs =
+          registry
+              .newestFirst()
+              .filter(run -> version.equals(run.datasetId()) && !run.id().equals(compared.id()))
+              .filter(run -> run.answersId().isPresent())
+              .limit(MOST_OTHERS)
+              .toList();
+      for (Run run : runs) {
+        answersOf(run).ifPresent(found -> others.add(translated(found, since)));
+      }
+    }
+    return others;
+  }
+
+  /** From the last version of the chain to its first. */
+  private static ModelAnswers translated(ModelAnswers answers, List<VersionChain> chain) {
+    VersionChain old = chain.get(chain.size() - 1);
+    return answers.translated(position -> old.positionIn(chain.get(0), position), classes(chain));
+  }
+
+  private static IntUnaryOperator classes(List<VersionChain> chain) {
+    IntUnaryOperator classes = IntUnaryOperator.identity();
+    for (VersionChain version : chain.subList(0, chain.size() - 1)) {
+      IntUnaryOperator onwards = classes;
+      List<Integer> map = step(version).classMap();
+      classes =
+          index ->
+              index >= map.size() || map.get(index) < 0 ? -1 : onwards.applyAsInt(map.get(index));
+    }
+    return classes;
+  }
+
+  private static List<String> caveats(
+      RunSpec earlier, RunSpec later, List<VersionChain> chain, IntUnaryOperator classes) {
+    VersionChain now = chain.get(0);
+    VersionChain old = chain.get(chain.size() - 1);
+    int[] kept =
+        IntStream.range(0, old.manifest().classes())
+            .map(classes)
+            .filter(index -> index >= 0)
+            .toArray();
+    long different = Arrays.stream(kept).distinct().count();
+    List<String> caveats = new ArrayList<>();
+    if (different < kept.length) {
+      caveats.add(Improvement.CLASSES_MERGED);
+    }
+    if (now.manifest().classes() > Math.max(1, different)) {
+      caveats.add(Improvement.CLASSES_ADDED);
+    }
+    if (earlier.model() != later.model()
+        || !earlier.hyperparameters().equals(later.hyperparameters())) {
+      caveats.add(Improvement.OTHER_SETTINGS);
+    }
+    if (old.manifest().groups() != null && now.items().nextId() > old.items().nextId()) {
+      caveats.add(Improvement.GROUPS_UNKNOWN);
+    }
+    return caveats;
+  }
+
+  Optional<ModelAnswers> answersOf(Run run) throws IOException {
+    Optional<String> id = run.answersId();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return id.isPresent() && answers.copyTo(id.get(), bytes)
+        ? Optional.of(ModelAnswers.read(bytes.toByteArray()))
+        : Optional.empty();
+  }
+
+  private static StoredVersion step(VersionChain later) {
+    return Objects.requireNonNull(later.manifest().version());
+  }
+
+  private static String datasetOf(Run run) {
+    return Objects.requireNonNullElse(run.datasetId(), "");
+  }
+}

@@ -1,0 +1,84 @@
+package io.trainyard.node.master.assessment;
+
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.AssessedItem.Place;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ConfusionCell;
+import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.node.dataset.ItemIndex;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** What a model has said about the items of its dataset, by their positions. Immutable. */
+final class KnownAnswers {
+  static final KnownAnswers NONE = new KnownAnswers();
+
+  /** The doubtful labels, the worst mistakes, and then the other answers. */
+  private final Map<Integer, Answer> ranked = new LinkedHashMap<>();
+
+  /** The probability and the similar pictures are those of the assessment. */
+  record Answer(
+      String text,
+      @Nullable Double probability,
+      boolean wrong,
+      boolean doubtful,
+      List<Place> similar) {}
+
+  private KnownAnswers() {}
+
+  /** Imported and older models have no stored answers, but some in their confusion matrix. */
+  KnownAnswers(Assessment assessment, Optional<ModelAnswers> heldOut, ItemIndex items) {
+    assessment.doubtfulLabels().items().forEach(one -> add(one, /* doubtful= */ true, items));
+    assessment.mistakes().items().forEach(one -> add(one, /* doubtful= */ false, items));
+    heldOut.ifPresent(
+        all ->
+            all.answers()
+                .forEach(
+                    one ->
+                        add(
+                            one.position(),
+                            items.text(one.answer(), one.label()),
+                            all.metric().isShare() && !one.label().equals(one.answer()))));
+    for (ConfusionCell cell :
+        assessment.confusionMatrix().isPresent()
+            ? assessment.confusion()
+            : List.<ConfusionCell>of()) {
+      String answer = assessment.classes().get(cell.predicted()).name();
+      cell.examples()
+          .forEach(place -> add(items.position(place), answer, cell.actual() != cell.predicted()));
+    }
+    ranked.remove(-1);
+  }
+
+  private void add(AssessedItem item, boolean doubtful, ItemIndex items) {
+    ranked.putIfAbsent(
+        items.position(item.place()),
+        new Answer(item.predicted(), item.probability(), true, doubtful, item.similar()));
+  }
+
+  private void add(int position, String answer, boolean wrong) {
+    ranked.putIfAbsent(position, new Answer(answer, null, wrong, false, List.of()));
+  }
+
+  Optional<Answer> at(int position) {
+    return Optional.ofNullable(ranked.get(position));
+  }
+
+  /** The positions of the items whose answers match, the most doubtful first. */
+  IntStream matching(ItemFilter filter) {
+    return ranked.entrySet().stream()
+        .filter(one -> matches(one.getValue(), filter))
+        .mapToInt(Map.Entry::getKey);
+  }
+
+  private static boolean matches(Answer answer, ItemFilter filter) {
+    return (filter.answer() == null || answer.text().equals(filter.answer()))
+        && (filter.only() == null
+            || (filter.only() == ItemFilter.Only.DOUBTFUL ? answer.doubtful() : answer.wrong()));
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.node.master.assessment;
+
+import static java.util.stream.Collectors.joining;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Repeats the warnings of columns that give the label away, which few recall at the verdict. */
+final class LeakFinding {
+  /** The first value of each names the columns, and the last one leaves them out. */
+  private static final Set<ImportNote> LEAKS =
+      Set.of(ImportNote.LABEL_GIVEN_AWAY, ImportNote.LABEL_DETERMINED);
+
+  private LeakFinding() {}
+
+  static Optional<Finding> of(List<String> datasetWarnings) {
+    List<List<Object>> leaks =
+        datasetWarnings.stream()
+            .flatMap(warning -> ImportNote.find(warning).stream())
+            .filter(found -> LEAKS.contains(found.note()))
+            .map(ImportNote.Found::values)
+            .toList();
+    return leaks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.LABEL_GIVEN_AWAY.with(
+                new Remedy(Remedy.LEAVE_OUT, Map.of()),
+                leaks.stream().map(values -> values.get(0).toString()).collect(joining(", ")),
+                leaks.stream()
+                    .map(values -> "--column " + values.get(values.size() - 1))
+                    .collect(joining(" "))));
+  }
+}

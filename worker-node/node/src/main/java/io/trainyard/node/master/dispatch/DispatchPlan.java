@@ -1,0 +1,131 @@
+package io.trainyard.node.master.dispatch;
+
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.run.Attempt;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.RunRegistry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/** Assigns queued runs to workers. A pure function of the run registry and the heartbeats. */
+final class DispatchPlan {
+  private static final Set<Attempt.Outcome> FAILED_OUTCOMES =
+      EnumSet.of(Attempt.Outcome.EXPIRED, Attempt.Outcome.LOST, Attempt.Outcome.FAILED);
+
+  private DispatchPlan() {}
+
+  /** An attempt to open on a free slot. */
+  record PlannedAttempt(Run run, int attempt, Heartbeat.OfWorker worker, String datasetId) {}
+
+  /**
+   * Assigns the queued runs, in the order of the queue, to free slots.
+   *
+   * @param workers live workers whose heartbeats show their current free slots
+   * @param ready the dataset of a run that may start now; empty if the run must wait
+   * @param canRead whether a worker can train on a dataset
+   * @param pending the event for a run that is still on its way to the journal
+   */
+  static List<PlannedAttempt> plan(
+      RunRegistry registry,
+      List<Heartbeat.OfWorker> workers,
+      Function<Run, Optional<String>> ready,
+      BiPredicate<Heartbeat.OfWorker, String> canRead,
+      Function<String, Optional<JournalEvent>> pending) {
+    Map<String, Integer> free = freeSlots(registry, workers);
+    if (free.values().stream().noneMatch(slots -> slots > 0)) {
+      return List.of();
+    }
+    List<String> undecided = new ArrayList<>();
+    for (String runId : registry.queuedIds()) {
+      Optional<JournalEvent> event = pending.apply(runId);
+      if (event.isEmpty()) {
+        undecided.add(runId);
+      } else if (event.get() instanceof JournalEvent.AttemptOpened opened) {
+        free.merge(opened.worker(), -1, Integer::sum);
+      }
+    }
+    List<PlannedAttempt> attempts = new ArrayList<>();
+    for (String runId : undecided) {
+      Run run = registry.find(runId).orElseThrow();
+      List<Heartbeat.OfWorker> idle =
+          workers.stream().filter(w -> free.getOrDefault(w.owner().workerId(), 0) > 0).toList();
+      if (idle.isEmpty()) {
+        break;
+      }
+      String dataset = ready.apply(run).orElse(null);
+      if (dataset != null) {
+        idle.stream()
+            .filter(worker -> canRead.test(worker, dataset))
+            .min(workerPreference(run))
+            .ifPresent(
+                worker -> {
+                  attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
+                  free.merge(worker.owner().workerId(), -1, Integer::sum);
+                });
+      }
+    }
+    return attempts;
+  }
+
+  /** Prefers any other worker to the one on which the last attempt failed. */
+  private static Comparator<Heartbeat.OfWorker> workerPreference(Run run) {
+    String lastWorker =
+        run.lastAttempt()
+            .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
+            .map(Attempt::worker)
+            .orElse("");
+    return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
+            w -> w.owner().workerId().equals(lastWorker))
+        .thenComparing(w -> w.owner().workerId());
+  }
+
+  /** The free slots of the heartbeats, minus the attempts that were opened since. */
+  static Map<String, Integer> freeSlots(RunRegistry registry, List<Heartbeat.OfWorker> workers) {
+    Map<String, Integer> free = unassignedSlots(registry, workers);
+    for (Heartbeat.OfWorker worker : workers) {
+      free.computeIfPresent(
+          worker.owner().workerId(), (id, slots) -> Math.min(worker.freeSlots(), slots));
+    }
+    return free;
+  }
+
+  /** The slots of each worker, minus the attempts that the registry shows on them. */
+  static Map<String, Integer> unassignedSlots(
+      RunRegistry registry, List<Heartbeat.OfWorker> workers) {
+    Map<String, Integer> taken = new HashMap<>();
+    for (String runId : registry.dispatched()) {
+      registry
+          .find(runId)
+          .map(run -> workerOf(run.phase()))
+          .ifPresent(id -> taken.merge(id, 1, Integer::sum));
+    }
+    Map<String, Integer> free = new HashMap<>();
+    for (Heartbeat.OfWorker worker : workers) {
+      String id = worker.owner().workerId();
+      boolean current =
+          registry.incarnation(id).orElse(-1) == worker.owner().incarnation()
+              && !worker.partitions().isEmpty()
+              && !worker.withoutJournal();
+      int slots = worker.slots() - taken.getOrDefault(id, 0);
+      free.put(id, current ? slots : 0);
+    }
+    return free;
+  }
+
+  private static String workerOf(RunPhase phase) {
+    if (phase instanceof RunPhase.Open open) {
+      return open.worker();
+    }
+    return phase instanceof RunPhase.Owned owned ? owned.owner().workerId() : "";
+  }
+}

@@ -1,0 +1,99 @@
+package io.trainyard.node.master.dispatch;
+
+import io.trainyard.contract.journal.JournalEvent.AttemptLost;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.master.WorkerRegistry;
+import io.trainyard.node.run.EndReasons;
+import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.RunRegistry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds owned attempts that have lost their owner: its supervisor reported its end, a newer process
+ * of the same worker has started, it is silent, or it did not stop in time. For one thread, except
+ * {@link #onWorkerExit}.
+ */
+final class LostAttemptDetector {
+  private final HeartbeatMonitor heartbeats;
+  private final WorkerRegistry workers;
+  private final CancelPauseTimeouts stopTimeouts;
+  private final Set<Owner> silentSinceStart = new HashSet<>();
+  private final long startOffset;
+
+  /** Remembers all current owners until their first heartbeat. */
+  LostAttemptDetector(HeartbeatMonitor heartbeats, WorkerRegistry workers, RunRegistry registry) {
+    this.heartbeats = heartbeats;
+    this.workers = workers;
+    this.stopTimeouts = new CancelPauseTimeouts(heartbeats);
+    this.startOffset = registry.offset();
+    for (String runId : registry.dispatched()) {
+      if (registry.find(runId).orElseThrow().phase() instanceof RunPhase.Owned owned) {
+        silentSinceStart.add(owned.owner());
+      }
+    }
+  }
+
+  /** A supervisor reports an exit. Safe for use by any thread; ignores old processes. */
+  void onWorkerExit(String workerId, long pid, RunRegistry registry) {
+    RunRegistry.WorkerProcess newest = registry.workers().get(workerId);
+    if (newest != null && newest.pid() == pid) {
+      workers.onExit(workerId, newest.incarnation());
+    }
+  }
+
+  void onHeartbeat(Heartbeat heartbeat) {
+    if (heartbeat instanceof Heartbeat.OfWorker worker) {
+      silentSinceStart.remove(worker.owner());
+    }
+  }
+
+  /** The AttemptLost events to append now. Checks every owned attempt on every call. */
+  List<AttemptLost> findLost(RunRegistry registry) {
+    List<AttemptLost> found = new ArrayList<>();
+    stopTimeouts.retain(registry.dispatched());
+    for (String runId : registry.dispatched()) {
+      if (registry.find(runId).orElseThrow().phase() instanceof RunPhase.Owned owned) {
+        lossReason(registry, runId, owned)
+            .ifPresent(
+                why -> found.add(new AttemptLost(runId, owned.attempt(), owned.owner(), why)));
+      }
+    }
+    return found;
+  }
+
+  private Optional<String> lossReason(RunRegistry registry, String runId, RunPhase.Owned owned) {
+    Owner owner = owned.owner();
+    if (workers.hasExited(owner)) {
+      return Optional.of(EndReasons.PROCESS_ENDED);
+    }
+    if (hasSuccessor(owner, registry)) {
+      return Optional.of(
+          isClusterRestart(owned) ? EndReasons.CLUSTER_RESTARTED : EndReasons.WORKER_RESTARTED);
+    }
+    if (heartbeats.isSilent(owner, owned.claimedOffset())) {
+      // After a restart of everything, the workers may take longer to start than silence lasts.
+      boolean restarted = isClusterRestart(owned) && workers.countUp() == 0;
+      return Optional.of(restarted ? EndReasons.CLUSTER_RESTARTED : EndReasons.NO_HEARTBEATS);
+    }
+    return stopTimeouts.findExpired(runId, owned);
+  }
+
+  private boolean hasSuccessor(Owner owner, RunRegistry registry) {
+    String id = owner.workerId();
+    return registry.incarnation(id).orElse(-1) > owner.incarnation()
+        || workers.incarnation(id).orElse(-1) > owner.incarnation();
+  }
+
+  /**
+   * The attempt was claimed before this master started, and its owner has sent no heartbeat since:
+   * the whole cluster was restarted.
+   */
+  private boolean isClusterRestart(RunPhase.Owned owned) {
+    return owned.claimedOffset() <= startOffset && silentSinceStart.contains(owned.owner());
+  }
+}

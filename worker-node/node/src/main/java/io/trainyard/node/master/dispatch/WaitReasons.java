@@ -1,0 +1,130 @@
+package io.trainyard.node.master.dispatch;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.master.WorkerRegistry;
+import io.trainyard.node.master.assessment.ImprovementFinder;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.StateExplanation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
+public final class WaitReasons {
+  /** The format that counts for a worker of 0.3.0 or older. */
+  private static final int UNSTATED = 3;
+
+  private final DatasetReadiness datasets;
+  private final WeightsReadiness weights;
+  private final WorkerRegistry workers;
+  private final RetryBackoff retryBackoff;
+  private final BooleanSupplier workerIsStarting;
+
+  WaitReasons(
+      DatasetReadiness datasets,
+      WeightsReadiness weights,
+      WorkerRegistry workers,
+      RetryBackoff retryBackoff,
+      BooleanSupplier workerIsStarting) {
+    this.workerIsStarting = workerIsStarting;
+    this.datasets = datasets;
+    this.weights = weights;
+    this.workers = workers;
+    this.retryBackoff = retryBackoff;
+  }
+
+  /** The dataset of a run that may start now; empty if it has to wait. */
+  Optional<String> readyDataset(Run run) {
+    if (!retryBackoff.remaining(run).isZero()
+        || weightsOf(run) instanceof WeightsReadiness.Answer.Pending) {
+      return Optional.empty();
+    }
+    if (run.datasetId() != null) {
+      // A look-up finds the earlier versions and the format.
+      boolean unknown =
+          (run.spec().newerDataset() != null || run.spec().labelKind() != null)
+              && datasets.lookUp(run.datasetId()) instanceof DatasetReadiness.Answer.Pending;
+      return unknown ? Optional.empty() : Optional.of(run.datasetId());
+    }
+    return datasets.lookUp(run.spec().dataset()) instanceof DatasetReadiness.Answer.Ready ready
+        ? Optional.of(ready.idAt(run.submission().submittedAt()))
+        : Optional.empty();
+  }
+
+  /** The estimate of the model that a run on a later version of a dataset is compared with. */
+  Optional<Estimate> earlierEstimate(Run run, String datasetId, RunRegistry registry) {
+    List<String> versions = datasets.earlierVersions(datasetId);
+    return versions.isEmpty()
+        ? Optional.empty()
+        : ImprovementFinder.earlierRun(registry, run, versions)
+            .map(Run::result)
+            .map(RunResult::estimate);
+  }
+
+  /** A worker of an older version would ignore a part of the dataset, and store a wrong model. */
+  boolean canRead(Heartbeat.OfWorker worker, String datasetId) {
+    return datasets.format(datasetId) <= Objects.requireNonNullElse(worker.format(), UNSTATED);
+  }
+
+  /** Why a run that may start has to fail at once; empty if it can train. */
+  Optional<RunError> failure(Run run) {
+    return weightsOf(run) instanceof WeightsReadiness.Answer.Failed failed
+        ? Optional.of(failed.error())
+        : Optional.empty();
+  }
+
+  private WeightsReadiness.Answer weightsOf(Run run) {
+    return Encoder.of(run.spec().hyperparameters())
+        .map(encoder -> weights.lookUp(run.id(), encoder))
+        .orElseGet(WeightsReadiness.Answer.Ready::new);
+  }
+
+  /** Why a queued run waits. */
+  public StateExplanation explain(Run run, RunRegistry registry) {
+    Duration delay = retryBackoff.remaining(run);
+    if (!delay.isZero()) {
+      long seconds = delay.plusMillis(999).toSeconds();
+      return new StateExplanation(
+          "retries in " + seconds + " s; " + run.reason(),
+          CodedReason.of(ReasonCode.RETRY, seconds, run.attemptNumber()));
+    }
+    String datasetId = run.datasetId();
+    if (datasetId == null) {
+      DatasetReadiness.Answer answer = datasets.lookUp(run.spec().dataset());
+      datasetId = answer instanceof DatasetReadiness.Answer.Ready ready ? ready.datasetId() : "";
+      if (answer instanceof DatasetReadiness.Answer.Pending pending) {
+        return pending.reason();
+      }
+      if (answer instanceof DatasetReadiness.Answer.Missing missing) {
+        return missing.reason();
+      }
+    }
+    return weightsOf(run) instanceof WeightsReadiness.Answer.Pending pending
+        ? pending.reason()
+        : explainSlots(run, datasetId, registry);
+  }
+
+  private StateExplanation explainSlots(Run run, String datasetId, RunRegistry registry) {
+    List<WorkerRegistry.ReceivedHeartbeat> up =
+        workers.all().stream().filter(workers::isUp).toList();
+    long live = up.size();
+    if (live == 0) {
+      return StateExplanation.of(
+          workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
+    }
+    if (up.stream().noneMatch(one -> canRead(one.heartbeat(), datasetId))) {
+      return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
+    }
+    long busy = Math.min(registry.dispatched().size(), live);
+    return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));
+  }
+}

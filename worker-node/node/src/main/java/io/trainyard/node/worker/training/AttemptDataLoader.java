@@ -1,0 +1,133 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.node.dataset.loading.DatasetLoader;
+import io.trainyard.node.dataset.loading.LoadedDataset;
+import io.trainyard.node.embedding.EncodedDataset;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.JobOwner;
+import io.trainyard.node.worker.AttemptSpec;
+import java.time.Duration;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads what an attempt trains on: its dataset, or the embeddings of it, which it first has
+ * computed if they are missing. For the training thread.
+ */
+final class AttemptDataLoader {
+  private static final Logger LOG = LoggerFactory.getLogger(AttemptDataLoader.class);
+
+  private final AttemptSpec attemptSpec;
+  private final DatasetLoader data;
+  private final RunDatasets datasets;
+  private final RunReporter reporter;
+  private final TrainingControl control;
+
+  AttemptDataLoader(
+      AttemptSpec attemptSpec,
+      EngineTrainingBackend.TrainingResources resources,
+      RunReporter reporter,
+      TrainingControl control) {
+    this.attemptSpec = attemptSpec;
+    this.data = resources.data();
+    this.datasets = new RunDatasets(resources);
+    this.reporter = reporter;
+    this.control = control;
+  }
+
+  LoadedDataset load(ModelProvenance submitted) {
+    reporter.enterPhase(RunProgress.Phase.LOADING);
+    return submitted.embedding().map(this::loadEncoded).orElseGet(this::loadItems);
+  }
+
+  private LoadedDataset loadItems() {
+    LoadedDataset dataset =
+        data.load(
+            attemptSpec.datasetId(), (chunks, total) -> chunkLoaded(), control::retryUntilStop);
+    reporter.info(loaded(dataset));
+    LOG.info(data.describeReads(dataset));
+    return dataset;
+  }
+
+  private static String loaded(LoadedDataset dataset) {
+    long items = dataset.manifest().items();
+    return dataset.streamed()
+        ? "streams " + items + " items: they do not fit into this worker's memory limit"
+        : "loaded " + items + " items";
+  }
+
+  private LoadedDataset loadEncoded(Embedding embedding) {
+    DatasetManifest manifest = control.retryUntilStop(() -> data.manifest(attemptSpec.datasetId()));
+    EncodedDataset encoded = datasets.encoded(manifest, embedding, control::retryUntilStop);
+    try (encoded) {
+      encodeMissing(encoded, manifest.items());
+    }
+    LoadedDataset dataset = data.load(manifest, encoded::chunks, (chunks, total) -> chunkLoaded());
+    if (dataset.streamed()) {
+      reporter.info("streams the embeddings: they do not fit into this worker's memory limit");
+    }
+    return dataset;
+  }
+
+  private void encodeMissing(EncodedDataset encoded, long items) {
+    Map<String, Integer> missing = encoded.missing(this::chunkLoaded);
+    long missingItems = missing.values().stream().mapToLong(Integer::longValue).sum();
+    EncodingTally tally = new EncodingTally(items, missingItems, System::nanoTime);
+    reporter.info(tally.plan());
+    if (missing.isEmpty()) {
+      return;
+    }
+    reporter.encoding(tally.progress());
+    JobBoard board = datasets.board(attemptSpec.runId(), attemptSpec.attempt());
+    new JobOwner(board, encoded, new EncodingListener(missing, tally), System::nanoTime)
+        .finish(missing.keySet());
+    reporter.info(tally.result());
+    reporter.enterPhase(RunProgress.Phase.LOADING);
+  }
+
+  private void chunkLoaded() {
+    control.countStep();
+    if (control.stopMode() != TrainingControl.StopMode.NONE) {
+      throw new TrainingStoppedException();
+    }
+  }
+
+  private final class EncodingListener implements JobOwner.Listener {
+    private final Map<String, Integer> items;
+    private final EncodingTally tally;
+
+    EncodingListener(Map<String, Integer> items, EncodingTally tally) {
+      this.items = items;
+      this.tally = tally;
+    }
+
+    @Override
+    public void step() {
+      control.countStep();
+      if (control.isStopRequested()) {
+        throw new TrainingStoppedException();
+      }
+    }
+
+    @Override
+    public void await(Duration time) {
+      control.awaitUnlessStopped(time);
+    }
+
+    @Override
+    public void prepared() {
+      tally.encoderLoaded();
+    }
+
+    @Override
+    public void done(String job, String worker) {
+      tally.add(worker, items.getOrDefault(job, 0));
+      reporter.encoding(tally.progress());
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldWorkers;
+import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.RemoteFolds;
+import io.trainyard.node.helper.RemoteHelpers;
+import io.trainyard.node.helper.SharedData;
+import io.trainyard.node.helper.WorkerLimit;
+import io.trainyard.node.worker.AttemptSpec;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Trains the job of an attempt together with the workers that may help. Blocking. */
+record AttemptTrainer(
+    AttemptSpec attemptSpec,
+    EngineTrainingBackend.TrainingResources resources,
+    RunReporter reporter,
+    TrainingControl control) {
+  private static final Trainer TRAINER = new Trainer(System::nanoTime);
+
+  TrainingOutcome train(TrainingJob job, TrainingListener listener) throws IOException {
+    if (job.hyperparameters().folds() > 1) {
+      return trainFolds(job, listener);
+    }
+    try (RemoteHelpers helpers = helpers(job)) {
+      return TRAINER.train(
+          job, listener, control::isStopRequested, control::pendingSteering, helpers);
+    }
+  }
+
+  private TrainingOutcome trainFolds(TrainingJob job, TrainingListener listener)
+      throws IOException {
+    FoldLearner learner = new FoldLearner(job, resources.workerId(), System::nanoTime);
+    reporter.info(
+        "trains " + job.hyperparameters().folds() + " folds; the figures are their means");
+    Integer wanted = wantedWorkers();
+    JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
+    try (FoldWorkers workers =
+        !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
+            ? FoldWorkers.only(learner)
+            : new RemoteFolds(
+                board.ofFolds(), learner, reporter::workersMeasured, System::nanoTime)) {
+      return TRAINER.trainFolds(
+          job, listener, control::isStopRequested, control::pendingSteering, learner, workers);
+    }
+  }
+
+  private RemoteHelpers helpers(TrainingJob job) {
+    Integer wanted = wantedWorkers();
+    WorkerLimit limit = WorkerLimit.of(wanted, job);
+    if (wanted != null && limit.most() < wanted) {
+      reporter.warn(
+          "learns on "
+              + limit.most()
+              + " of "
+              + wanted
+              + " workers: each needs an item of a batch, and room in Redis for its network");
+    }
+    return new RemoteHelpers(
+        resources.exchange(),
+        new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
+        limit,
+        resources.workerId(),
+        SharedData.of(job),
+        reporter::workersMeasured,
+        System::nanoTime);
+  }
+
+  /** The number stays without helpers, too: it decides how a batch is shared, and so the bits. */
+  private @Nullable Integer wantedWorkers() {
+    Integer wanted = attemptSpec.spec().workers();
+    if (wanted != null && wanted > 1 && !resources.exchange().reachesOthers()) {
+      reporter.info(
+          "one worker trains on all cores of this computer; several workers need the cluster");
+    }
+    return wanted;
+  }
+}

@@ -1,0 +1,94 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.engine.natives.LoadFailure;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.blend.TreeBlend;
+import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.XgBoost;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.JobOwner;
+import io.trainyard.node.helper.TreeJobs;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Grows the trees of an attempt between the last epoch and the test. No checkpoint has them: a
+ * later attempt grows the same ones again. For the training thread.
+ */
+final class AttemptTrees implements JobOwner.Listener {
+  private final TrainingJob job;
+  private final JobBoard board;
+  private final RunReporter reporter;
+  private final TrainingControl control;
+  private final Set<String> workers = new TreeSet<>();
+  private Map<TreeLearner.Job, Trees> grown = Map.of();
+  private double seconds;
+  private boolean stopped;
+
+  AttemptTrees(TrainingJob job, JobBoard board, RunReporter reporter, TrainingControl control) {
+    this.job = job;
+    this.board = board.ofTrees();
+    this.reporter = reporter;
+    this.control = control;
+  }
+
+  /**
+   * Returns early if the attempt is to stop, which the training then notices and saves its state.
+   */
+  void grow() {
+    if (!job.hyperparameters().trees()) {
+      return;
+    }
+    Optional<LoadFailure> obstacle = XgBoost.whyUnavailable();
+    if (obstacle.isPresent()) {
+      reporter.warn(
+          "the network stays without trees: XGBoost cannot be loaded: " + obstacle.get().text());
+      return;
+    }
+    reporter.info("grows boosted trees and a random forest");
+    long start = System.nanoTime();
+    try (TreeJobs jobs = new TreeJobs(board, step -> new TreeLearner(job), System::nanoTime)) {
+      grown = jobs.finish(this);
+      seconds = (System.nanoTime() - start) / 1e9;
+      reporter.info(
+          String.format(
+              Locale.ROOT, "%s grew the trees in %.1f s", String.join(", ", workers), seconds));
+    } catch (TrainingStoppedException e) {
+      stopped = true;
+    }
+  }
+
+  TrainingOutcome.Finished addTo(TrainingOutcome.Finished networks) throws IOException {
+    if (stopped) {
+      throw new TrainingStoppedException();
+    }
+    return grown.isEmpty()
+        ? networks
+        : new TreeBlend(job, networks, grown, () -> ModelAssessor.step(control)).finish(seconds);
+  }
+
+  @Override
+  public void step() {
+    control.countStep();
+    if (control.isStopRequested()) {
+      throw new TrainingStoppedException();
+    }
+  }
+
+  @Override
+  public void await(Duration time) {
+    control.awaitUnlessStopped(time);
+  }
+
+  @Override
+  public void done(String name, String worker) {
+    workers.add(worker);
+  }
+}

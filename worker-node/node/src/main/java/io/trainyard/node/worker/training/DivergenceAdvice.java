@@ -1,0 +1,44 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.RunError;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.run.FailureReason;
+import io.trainyard.node.run.SaferLearningRate;
+import io.trainyard.node.worker.AttemptSpec;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/** Tells the user of a diverged run the cause, and the command with which to go on. */
+final class DivergenceAdvice {
+  private DivergenceAdvice() {}
+
+  /**
+   * @param stored the iteration of the network that the run's newest checkpoint has, if it is the
+   *     best one
+   */
+  static RunError of(
+      AttemptSpec attempt, TrainingOutcome.Diverged diverged, Optional<Long> stored) {
+    double submitted = attempt.spec().hyperparameters().learningRate();
+    String safer = text(SaferLearningRate.of(submitted, diverged.learningRate()));
+    String cause =
+        "the learning rate of " + text(diverged.learningRate()) + " is probably too high. ";
+    String remedy =
+        stored.isPresent()
+            ? "The best network so far, of iteration "
+                + stored.get()
+                + ", is kept as the last checkpoint. Go on from it with a rate of "
+                + safer
+                + ": trainyard continue "
+                + attempt.runId()
+                + " --epochs 1"
+            : "Start again with a lower one: trainyard clone "
+                + attempt.runId()
+                + " --set learning-rate="
+                + safer;
+    return FailureReason.diverged(diverged.loss(), diverged.iteration(), stored, cause + remedy);
+  }
+
+  private static String text(double rate) {
+    return BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString();
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.EncodingProgress;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** Counts what the workers have encoded for one attempt. Not thread-safe. */
+final class EncodingTally {
+  private static final double NANOS = 1e9;
+
+  private final long total;
+  private final long missing;
+  private final LongSupplier nanoTime;
+  private final long began;
+  private final Map<String, Long> byWorker = new TreeMap<>();
+  private long encoded;
+  private long measuredSince;
+
+  EncodingTally(long total, long missing, LongSupplier nanoTime) {
+    this.total = total;
+    this.missing = missing;
+    this.nanoTime = nanoTime;
+    this.began = nanoTime.getAsLong();
+    this.measuredSince = began;
+  }
+
+  /** The time until now went into loading the encoder, and says nothing about the speed. */
+  void encoderLoaded() {
+    measuredSince = nanoTime.getAsLong();
+  }
+
+  void add(String worker, int items) {
+    byWorker.merge(worker, (long) items, Long::sum);
+    encoded += items;
+  }
+
+  EncodingProgress progress() {
+    long left = missing - encoded;
+    double seconds = (nanoTime.getAsLong() - measuredSince) / NANOS;
+    return new EncodingProgress(
+        total - left,
+        total,
+        encoded == 0 ? null : (Long) (long) Math.ceil(seconds * left / encoded));
+  }
+
+  /** The log line before the work. */
+  String plan() {
+    if (missing == 0) {
+      return "the embeddings of all " + total + " items are stored already";
+    }
+    return "encodes "
+        + missing
+        + " items"
+        + (missing == total
+            ? ""
+            : "; the embeddings of " + (total - missing) + " more are stored already");
+  }
+
+  /** The log line after the work. */
+  String result() {
+    return String.format(
+        Locale.ROOT,
+        "encoded %d items in %.1f s: %s",
+        encoded,
+        (nanoTime.getAsLong() - began) / NANOS,
+        byWorker.entrySet().stream()
+            .map(share -> share.getValue() + " on " + share.getKey())
+            .collect(Collectors.joining(", ")));
+  }
+}

@@ -1,0 +1,142 @@
+package io.trainyard.node.worker.training;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.runtime.NativeReport;
+import io.trainyard.node.dataset.loading.DatasetLoader;
+import io.trainyard.node.helper.CurrentHelp;
+import io.trainyard.node.helper.HelperSession;
+import io.trainyard.node.helper.HelperTraining;
+import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.node.worker.TrainingBackend;
+import io.trainyard.node.worker.TrainingSession;
+import io.trainyard.node.worker.TrainingSessionListener;
+import io.trainyard.store.NamedThreads;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cache.WorkerExchange;
+import java.time.Clock;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Trains with the engine, one run at a time. */
+public final class EngineTrainingBackend implements TrainingBackend, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingBackend.class);
+
+  private final TrainingResources resources;
+  private final String device;
+  private final Predicate<String> sharesCores;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(TrainingThreads.RUN, task));
+  private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
+
+  /**
+   * What all trainings of this worker share.
+   *
+   * @param background stores checkpoints while the training continues
+   * @param exchange connects the workers that learn a run together
+   */
+  public record TrainingResources(
+      String workerId,
+      DatasetLoader data,
+      BlobStore blobs,
+      TelemetrySender telemetry,
+      MeterRegistry meters,
+      Clock clock,
+      ExecutorService background,
+      WorkerExchange exchange,
+      WeightsSource weights) {}
+
+  /**
+   * @param engine the result of the engine's warm-up
+   * @param sharesCores see {@link #sharesCoresWith}
+   */
+  public EngineTrainingBackend(
+      TrainingResources resources, NativeReport engine, Predicate<String> sharesCores) {
+    this.sharesCores = sharesCores;
+    this.resources = resources;
+    this.device = device(engine);
+    engine.warnings().forEach(LOG::warn);
+  }
+
+  @Override
+  public String device() {
+    return device;
+  }
+
+  @Override
+  public void help(UnaryOperator<Optional<RunToHelp>> choice) {
+    if (resources.exchange().reachesOthers()) {
+      help.choose(choice);
+    }
+  }
+
+  @Override
+  public boolean sharesCoresWith(String workerId) {
+    return sharesCores.test(workerId);
+  }
+
+  @Override
+  public Optional<String> helpedRun() {
+    return help.helpedRun();
+  }
+
+  private HelperSession helperSession(RunToHelp run) {
+    RunDatasets datasets = new RunDatasets(resources);
+    return new HelperSession(
+        run,
+        resources.workerId(),
+        resources.exchange(),
+        HelperTraining.inEngine(datasets, System::nanoTime),
+        datasets.jobHelp(run),
+        System::nanoTime);
+  }
+
+  @Override
+  public TrainingSession start(AttemptSpec attemptSpec, TrainingSessionListener listener) {
+    help.end();
+    EngineTrainingSession session = new EngineTrainingSession(attemptSpec, listener, resources);
+    thread.execute(session);
+    return session;
+  }
+
+  /** A training that still runs ends with the process. A helper tells the owner that it leaves. */
+  @Override
+  public void close() {
+    boolean helping = help.isActive();
+    help.end();
+    thread.shutdown();
+    if (helping) {
+      awaitLeaving();
+    }
+    resources.background().shutdown();
+  }
+
+  private void awaitLeaving() {
+    try {
+      if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
+        LOG.info("the helper did not leave in time; the run's own worker will notice");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static String device(NativeReport engine) {
+    return String.format(
+        Locale.ROOT,
+        "CPU, %d maths thread%s, %s%s",
+        engine.mathsThreads(),
+        engine.mathsThreads() == 1 ? "" : "s",
+        engine.blas(),
+        engine.simd() ? ", Vector API" : "");
+  }
+}

@@ -1,0 +1,152 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.train.AppliedSteering;
+import io.trainyard.engine.train.EarlyStopReport;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.IterationReport;
+import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.SteerableHyperparameter;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.node.worker.TrainingSessionListener;
+import java.util.Locale;
+
+/** Forwards the engine's reports to the run's metrics, log, checkpoints and journal events. */
+final class EngineTrainingListener implements TrainingListener {
+  /** Of more epochs, the log has only every tenth while they are quick. */
+  private static final int MANY_EPOCHS = 30;
+
+  private final RunReporter reporter;
+  private final TrainingControl control;
+  private final TrainingSessionListener listener;
+  private final CheckpointSaver checkpointSaver;
+  private final ValidationCurve curve;
+  private final Runnable beforeTest;
+
+  EngineTrainingListener(
+      RunReporter reporter,
+      TrainingControl control,
+      TrainingSessionListener listener,
+      CheckpointSaver checkpointSaver,
+      ValidationCurve curve,
+      Runnable beforeTest) {
+    this.beforeTest = beforeTest;
+    this.curve = curve;
+    this.reporter = reporter;
+    this.control = control;
+    this.listener = listener;
+    this.checkpointSaver = checkpointSaver;
+  }
+
+  @Override
+  public void stepDone(TrainingPhase phase) {
+    control.countStep();
+  }
+
+  @Override
+  public void checkpointPossible(RunningTraining training, boolean epochEnded) {
+    checkpointSaver.saveIfDue(training, epochEnded);
+  }
+
+  /** Also called for steering that is replayed after a resume; the journal already has those. */
+  @Override
+  public void steeringApplied(AppliedSteering steering) {
+    reporter.info(
+        String.format(
+            Locale.ROOT,
+            "%s is %s from iteration %d on",
+            steering.key().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+            steering.key() == SteerableHyperparameter.EPOCHS
+                ? Long.toString((long) steering.value())
+                : Double.toString(steering.value()),
+            steering.iteration()));
+    listener.steeringApplied(steering.request().requestOffset(), steering.iteration() - 1);
+  }
+
+  @Override
+  public void phaseStarted(TrainingPhase phase) {
+    reporter.enterPhase(
+        switch (phase) {
+          case LOAD -> RunProgress.Phase.LOADING;
+          case TRAIN -> RunProgress.Phase.TRAINING;
+          case VALIDATE -> RunProgress.Phase.VALIDATING;
+          case TEST -> RunProgress.Phase.TESTING;
+          case SAVE -> RunProgress.Phase.SAVING;
+        });
+    if (phase == TrainingPhase.TEST) {
+      beforeTest.run();
+    }
+  }
+
+  @Override
+  public void iterationReported(IterationReport report) {
+    reporter.iterationDone(report);
+  }
+
+  @Override
+  public void epochDone(EpochReport report) {
+    reporter.epochDone(report);
+    report.validation().ifPresent(result -> curve.add(report.epoch(), result.loss()));
+    report
+        .validation()
+        .ifPresent(
+            result -> listener.epochValidated(report.epoch(), result.score(), result.loss()));
+    if (!isQuickAndOneOfMany(report)) {
+      log(report);
+    }
+  }
+
+  private static boolean isQuickAndOneOfMany(EpochReport report) {
+    int epoch = report.epoch();
+    boolean shown = epoch == 1 || epoch == report.epochs() || epoch % 10 == 0;
+    return !shown && report.epochs() > MANY_EPOCHS && report.seconds() < 1;
+  }
+
+  private void log(EpochReport report) {
+    reporter.info(
+        String.format(
+            Locale.ROOT,
+            "epoch %d of %d: %smean loss of the epoch %.4f%s, %.0f items/s",
+            report.epoch(),
+            report.epochs(),
+            lastLoss(),
+            report.trainLoss(),
+            report
+                .validation()
+                .map(result -> ", validation " + RunReporter.text(result.score()))
+                .orElse(""),
+            report.imagesPerSecond()));
+  }
+
+  /** Where the curve ends; an attempt that resumed with the validation has no point yet. */
+  private String lastLoss() {
+    Double loss = reporter.progress().loss();
+    return loss == null ? "" : String.format(Locale.ROOT, "loss %.4f, ", loss);
+  }
+
+  @Override
+  public void slowLayersUsed() {
+    reporter.warn(
+        "this network trains with DL4J's slower layers: it is too large for the fast ones, or this JVM has no fast vectors");
+  }
+
+  @Override
+  public void stoppedEarly(EarlyStopReport stop) {
+    reporter.stoppedEarly(stop);
+  }
+
+  @Override
+  public void lastStateEnds(RunningTraining training) {
+    try {
+      checkpointSaver.saveNow(training, control);
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      reporter.warn(
+          "the last network could not be stored, so only the best one can be continued: "
+              + e.getMessage());
+    }
+  }
+}

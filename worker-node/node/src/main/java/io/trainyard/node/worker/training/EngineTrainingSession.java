@@ -1,0 +1,346 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.Steering;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.SoftwareVersions;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.dataset.loading.LoadedDataset;
+import io.trainyard.node.dataset.version.FirstLabels;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.node.worker.TrainingSession;
+import io.trainyard.node.worker.TrainingSessionListener;
+import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
+import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The training of one attempt in the engine. {@link #run} runs on the training thread; any thread
+ * may call the other methods.
+ */
+final class EngineTrainingSession implements TrainingSession, Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingSession.class);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
+  private static final double NANOS = 1e9;
+
+  private final AttemptSpec attemptSpec;
+  private final TrainingSessionListener listener;
+  private final EngineTrainingBackend.TrainingResources resources;
+  private final RunReporter reporter;
+  private final TrainingControl control;
+  private final ValidationCurve curve = new ValidationCurve();
+  private final TrainingThreads threads = new TrainingThreads();
+
+  EngineTrainingSession(
+      AttemptSpec attemptSpec,
+      TrainingSessionListener listener,
+      EngineTrainingBackend.TrainingResources resources) {
+    this.attemptSpec = attemptSpec;
+    this.listener = listener;
+    this.resources = resources;
+    this.control = new TrainingControl(listener::mayTrain);
+    this.reporter =
+        new RunReporter(
+            attemptSpec,
+            resources.workerId(),
+            resources.telemetry()::sendMetric,
+            resources.clock(),
+            System::nanoTime);
+  }
+
+  @Override
+  public void begin() {
+    control.begin();
+  }
+
+  @Override
+  public void stop() {
+    control.stop(TrainingControl.StopMode.IMMEDIATE);
+  }
+
+  @Override
+  public void saveAndStop() {
+    control.stop(TrainingControl.StopMode.AFTER_SAVE);
+  }
+
+  @Override
+  public void recheckPermission() {
+    control.recheckPermission();
+  }
+
+  @Override
+  public void steer(List<Steering> pending) {
+    control.steer(pending);
+  }
+
+  @Override
+  public RunProgress progress() {
+    return reporter.progress();
+  }
+
+  @Override
+  public Duration cpuTime() {
+    return threads.cpuTime();
+  }
+
+  @Override
+  public long steps() {
+    return control.steps();
+  }
+
+  @Override
+  public boolean isWaiting() {
+    return control.isWaiting();
+  }
+
+  @Override
+  public void run() {
+    RunMeters meters = new RunMeters(resources.meters(), attemptSpec, reporter);
+    SessionOutcome outcome;
+    try {
+      outcome = execute();
+    } catch (TrainingStoppedException e) {
+      outcome = new SessionOutcome.Stopped(reporter.progress().iteration());
+    } catch (IOException
+        | RuntimeException
+        | OutOfMemoryError
+        | LinkageError
+        | StackOverflowError e) {
+      LOG.debug("a training failed", e);
+      outcome = FailureClassifier.classify(e, reporter.progress().iteration());
+    }
+    meters.close();
+    logOutcome(outcome);
+    flushTelemetry();
+    listener.ended(outcome);
+  }
+
+  private SessionOutcome execute() throws IOException {
+    RunError failure = attemptSpec.failure();
+    if (failure != null) {
+      announceFailedStart();
+      return new SessionOutcome.PermanentFailure(failure, reporter.progress().iteration());
+    }
+    Prepared prepared;
+    try {
+      prepared = prepare();
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      if (FailureClassifier.isPermanent(e)) {
+        announceFailedStart();
+      }
+      throw e;
+    }
+    announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
+    long start = System.nanoTime();
+    LoadedDataset dataset =
+        new AttemptDataLoader(attemptSpec, resources, reporter, control)
+            .load(prepared.provenance());
+    return train(
+        prepared.provenance(),
+        prepared.startingState(),
+        dataset,
+        (System.nanoTime() - start) / NANOS);
+  }
+
+  /** What to train, and the state to start from. */
+  private record Prepared(ModelProvenance provenance, StartingState startingState) {}
+
+  private Prepared prepare() {
+    attemptSpec.spec().hyperparameters().requireKnown();
+    ModelProvenance submitted =
+        provenance(
+            control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId())));
+    submitted.layout();
+    StartingStateFinder finder = new StartingStateFinder(resources.blobs());
+    return new Prepared(
+        submitted, control.retryUntilStop(() -> finder.find(attemptSpec, submitted)));
+  }
+
+  /**
+   * Appends Started although the training failed, because only a started attempt can end its run
+   * with Failed. It names the newest checkpoint, so that none is discarded.
+   */
+  private void announceFailedStart() {
+    attemptSpec.checkpoints().stream()
+        .findFirst()
+        .ifPresentOrElse(
+            newest -> announceStart(newest.epoch(), newest.iteration()), () -> announceStart(0, 0));
+  }
+
+  private void announceStart(int epochsDone, long iteration) {
+    String runId = attemptSpec.runId();
+    reporter.startFrom(epochsDone, iteration);
+    listener.ready(
+        new TrainingStart(
+            iteration,
+            control.retryUntilStop(() -> resources.telemetry().metricsPosition(runId)),
+            control.retryUntilStop(() -> resources.telemetry().logsPosition(runId))));
+    control.awaitBegin();
+    int threads = ComputeThreads.shared().limit();
+    reporter.info(
+        "attempt "
+            + attemptSpec.attempt()
+            + " runs on "
+            + resources.workerId()
+            + (threads == 1 ? " with one thread" : " with up to " + threads + " threads")
+            + (iteration == 0 ? "" : ", from iteration " + iteration));
+  }
+
+  private SessionOutcome train(
+      ModelProvenance submitted,
+      StartingState startingState,
+      LoadedDataset dataset,
+      double loadSeconds)
+      throws IOException {
+    TrainingJob job =
+        startingState.applyTo(
+            TrainingJob.of(
+                    submitted.layout(),
+                    submitted.hyperparameters(),
+                    dataset.training(),
+                    dataset.validation(),
+                    dataset.test())
+                .withGroups(resources.data().groups(dataset.manifest(), control::retryUntilStop)),
+            attemptSpec.steering());
+    DataChanges changes =
+        new FirstLabels(resources.data().versions(dataset.manifest(), control::retryUntilStop))
+            .changes(attemptSpec.earlier(), control::countStep);
+    CheckpointSaver checkpointSaver =
+        new CheckpointSaver(
+            attemptSpec,
+            submitted,
+            startingState.iteration(),
+            resources,
+            listener::checkpointSaved);
+    JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
+    AttemptTrees trees = new AttemptTrees(job, board, reporter, control);
+    TrainingOutcome outcome =
+        new AttemptTrainer(attemptSpec, resources, reporter, control)
+            .train(
+                job,
+                new EngineTrainingListener(
+                    reporter, control, listener, checkpointSaver, curve, trees::grow));
+    try {
+      if (outcome instanceof TrainingOutcome.Stopped stopped) {
+        return stopped(stopped, checkpointSaver);
+      }
+      return outcome instanceof TrainingOutcome.Finished finished
+          ? finish(submitted, job, trees.addTo(finished), changes, loadSeconds)
+          : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
+    } finally {
+      // Checkpoints that are still being stored have copies.
+      outcome.release();
+    }
+  }
+
+  private SessionOutcome stopped(TrainingOutcome.Stopped stopped, CheckpointSaver checkpointSaver) {
+    if (control.stopMode() == TrainingControl.StopMode.AFTER_SAVE) {
+      reporter.enterPhase(RunProgress.Phase.SAVING);
+      try {
+        checkpointSaver.saveNow(stopped.training(), control);
+      } catch (TrainingStoppedException e) {
+        LOG.warn("stopped before the last checkpoint was stored");
+      } catch (RuntimeException e) {
+        LOG.warn("the last checkpoint could not be stored", e);
+      }
+    }
+    return new SessionOutcome.Stopped(stopped.iteration());
+  }
+
+  private SessionOutcome finish(
+      ModelProvenance submitted,
+      TrainingJob job,
+      TrainingOutcome.Finished finished,
+      DataChanges changes,
+      double loadSeconds)
+      throws IOException {
+    reporter.enterPhase(RunProgress.Phase.SAVING);
+    RunResult result =
+        new ModelSaver(resources.blobs()::putVerified, curve, resources.weights(), changes)
+            .save(attemptSpec, submitted, job, finished, loadSeconds, control);
+    return new SessionOutcome.Finished(result);
+  }
+
+  private SessionOutcome diverged(TrainingOutcome.Diverged diverged, CheckpointSaver saver) {
+    Optional<Long> stored =
+        diverged
+            .kept()
+            .filter(kept -> store(kept, saver))
+            .map(TrainingOutcome.KeptNetwork::iteration);
+    return new SessionOutcome.PermanentFailure(
+        DivergenceAdvice.of(attemptSpec, diverged, stored), diverged.iteration());
+  }
+
+  /** A run that has failed keeps only its newest checkpoint, so the best network becomes that. */
+  private boolean store(TrainingOutcome.KeptNetwork kept, CheckpointSaver saver) {
+    reporter.enterPhase(RunProgress.Phase.SAVING);
+    try {
+      saver.saveNow(kept.state().progress(), kept::state, control);
+      return true;
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      reporter.warn("the best network could not be stored: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private ModelProvenance provenance(DatasetManifest manifest) {
+    return new ModelProvenance(
+        attemptSpec.spec().model(),
+        attemptSpec.datasetId(),
+        manifest.synthetic(),
+        manifest.itemShape(),
+        manifest.classes(),
+        manifest.labels(),
+        attemptSpec.spec().hyperparameters(),
+        0,
+        0,
+        SoftwareVersions.current(),
+        DataKinds.preparationOf(manifest),
+        /* margin= */ null,
+        /* networks= */ null,
+        /* temperature= */ null);
+  }
+
+  private void logOutcome(SessionOutcome outcome) {
+    if (outcome instanceof SessionOutcome.Finished finished) {
+      reporter.info("test " + RunReporter.text(finished.result().testScore()));
+    } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
+      reporter.error(failure.error().message());
+    } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {
+      reporter.warn(failure.error().message());
+    } else {
+      reporter.info("stopped after iteration " + outcome.lastIteration());
+    }
+  }
+
+  /** Sends the last metrics and log lines before the result is announced. */
+  private void flushTelemetry() {
+    try {
+      if (!resources.telemetry().flush(FLUSH_TIMEOUT)) {
+        LOG.atWarn()
+            .addKeyValue("runId", attemptSpec.runId())
+            .log("some metrics or log lines are not sent yet");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.model.Attachment;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
+record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges changes) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
+
+  /** A model that is ready to be stored. Only numbers have errors. */
+  record Assessed(
+      TrainedModel model,
+      Optional<Assessment> assessment,
+      Optional<ModelAnswers> answers,
+      @Nullable NumberErrors testErrors) {}
+
+  Assessed assess(
+      TrainedModel model,
+      TrainingJob job,
+      TrainingOutcome.Finished finished,
+      TrainingControl control)
+      throws IOException {
+    Optional<WholeTables> own = model.provenance().kind().wholeTables();
+    if (own.isPresent()) {
+      try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
+        ModelInUse inUse =
+            new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
+        WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
+        return new Assessed(
+            judged.model(), Optional.of(judged.assessment()), Optional.empty(), judged.errors());
+      }
+    }
+    TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
+    Optional<Assessor.Result> found = ofHeldOut(safe, job, finished.heldOut(), control);
+    return new Assessed(
+        safe,
+        found.map(Assessor.Result::assessment),
+        found.map(Assessor.Result::answers),
+        finished.test().errors());
+  }
+
+  /** The model as it is if that fails; its predictions then have no mark. */
+  static TrainedModel safeguard(
+      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+    try {
+      return Safeguards.addTo(model, job, heldOut, () -> step(control));
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the model is stored without its safeguards", e);
+      return model;
+    }
+  }
+
+  /** Empty if that fails: the hours of a training are worth more than their assessment. */
+  private Optional<Assessor.Result> ofHeldOut(
+      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+    try {
+      return Assessor.assess(
+          new FinishedTraining(model, job, heldOut, () -> step(control)), curve, changes);
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the model is stored without an assessment", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Findings depend on the epochs that this attempt has seen, so they stay out of the file. */
+  static TrainedModel attach(TrainedModel model, Assessment assessment) {
+    return model.with(Attachment.ASSESSMENT, Json.bytes(assessment.withFindings(List.of())));
+  }
+
+  static void step(TrainingControl control) {
+    control.countStep();
+    if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {
+      throw new TrainingStoppedException();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.PhaseTimes;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.train.BestEpoch;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.store.blob.BlobContent;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobRecord;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the model of a finished training and creates the run's result. Blocking. */
+final class ModelSaver {
+  private static final double NANOS = 1e9;
+
+  private final VerifiedBlobs blobs;
+  private final ModelAssessor assessor;
+
+  ModelSaver(
+      VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights, DataChanges changes) {
+    this.blobs = blobs;
+    this.assessor = new ModelAssessor(curve, weights, changes);
+  }
+
+  /** Stores a blob and checks what has been stored. */
+  @FunctionalInterface
+  interface VerifiedBlobs {
+    BlobRecord put(BlobKind kind, BlobContent content, Map<String, String> attributes);
+  }
+
+  /**
+   * Stores the model; retries while the store is unavailable.
+   *
+   * @param submitted describes the run as it was submitted
+   * @param job has the items as the network receives them
+   */
+  RunResult save(
+      AttemptSpec attemptSpec,
+      ModelProvenance submitted,
+      TrainingJob job,
+      TrainingOutcome.Finished finished,
+      double loadSeconds,
+      TrainingControl control)
+      throws IOException {
+    long start = System.nanoTime();
+    ModelProvenance provenance =
+        submitted
+            .withProgress(
+                finished.hyperparameters(),
+                finished.epochs(),
+                Math.toIntExact(finished.iteration()))
+            .withMargin(finished.margin());
+    ModelAssessor.Assessed judged =
+        assessor.assess(
+            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
+            job,
+            finished,
+            control);
+    boolean backtested = provenance.kind().wholeTables().isPresent();
+    double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
+    Optional<Assessment> assessment = judged.assessment();
+    TrainedModel assessed =
+        assessment.map(found -> ModelAssessor.attach(judged.model(), found)).orElse(judged.model());
+    Map<String, String> attributes =
+        Map.of("run", attemptSpec.runId(), "attempt", Integer.toString(attemptSpec.attempt()));
+    BlobRecord model =
+        control.retryUntilImmediateStop(
+            () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(assessed, out), attributes));
+    String answersId =
+        judged.answers().isEmpty()
+            ? null
+            : store(judged.answers().get().bytes(), attributes, control);
+    double saveSeconds = (System.nanoTime() - start) / NANOS;
+    RunResult result =
+        result(
+            model,
+            finished,
+            job.layout()
+                .target()
+                .testScore(
+                    finished.test(), finished.heldOut(), judged.model().provenance().calibration()),
+            judged.testErrors(),
+            seconds(
+                finished.phaseTimes(),
+                loadSeconds,
+                backtestSeconds,
+                saveSeconds - backtestSeconds));
+    Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
+    return result.withAssessment(WeakerModel.mark(known, attemptSpec)).withAnswers(answersId);
+  }
+
+  /** Version 0.2.0 would refuse a model with one more entry, and a blob of a new kind. */
+  private String store(byte[] answers, Map<String, String> attributes, TrainingControl control) {
+    return control
+        .retryUntilImmediateStop(
+            () -> blobs.put(BlobKind.MANIFEST, out -> out.write(answers), attributes))
+        .id();
+  }
+
+  private static RunResult result(
+      BlobRecord model,
+      TrainingOutcome.Finished finished,
+      Score test,
+      @Nullable NumberErrors testErrors,
+      PhaseTimes seconds) {
+    return new RunResult(
+        model.id(),
+        model.rawBytes(),
+        finished.network().parameterCount(),
+        finished.epochs(),
+        finished.iteration(),
+        finished.trainLoss(),
+        Score.accuracyOf(finished.validationScore()),
+        test.accuracyOrZero(),
+        finished.test().loss(),
+        finished.test().confusion(),
+        finished.imagesPerSecond(),
+        seconds,
+        finished.workers().isEmpty() ? null : finished.workers(),
+        finished.best().map(BestEpoch::epoch).orElse(null),
+        Score.errorOf(finished.validationScore()),
+        testErrors,
+        /* estimate= */ null,
+        /* findings= */ List.of());
+  }
+
+  private static PhaseTimes seconds(PhaseTimes times, double load, double test, double save) {
+    return new PhaseTimes(
+        load + times.load(), times.train(), times.validate(), times.test() + test, save);
+  }
+}

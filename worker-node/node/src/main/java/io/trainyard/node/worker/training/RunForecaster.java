@@ -1,0 +1,38 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.encoder.Chronos;
+import io.trainyard.engine.encoder.ChronosTokens;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.node.embedding.BackgroundEncoder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The pretrained forecaster of one run, loaded at its first use. For the training thread. */
+final class RunForecaster implements AutoCloseable {
+  private final WeightsSource weights;
+  private final Runnable step;
+  private @Nullable BackgroundEncoder<Chronos> loading;
+
+  /**
+   * @param step called while it waits; throws to stop
+   */
+  RunForecaster(WeightsSource weights, Runnable step) {
+    this.weights = weights;
+    this.step = step;
+  }
+
+  List<double[]> forecast(Encoder encoder, List<ChronosTokens> groups) {
+    if (loading == null) {
+      loading = BackgroundEncoder.load(() -> Chronos.open(encoder, weights), Chronos::close);
+    }
+    return loading.await(step).forecast(groups);
+  }
+
+  @Override
+  public void close() {
+    if (loading != null) {
+      loading.close();
+    }
+  }
+}

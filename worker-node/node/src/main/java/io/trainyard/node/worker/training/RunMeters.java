@@ -1,0 +1,62 @@
+package io.trainyard.node.worker.training;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.score.Score;
+import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.node.worker.AttemptSpec;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the progress of the current run in this node's metrics; {@link #close} removes them, so
+ * that their number stays constant.
+ */
+final class RunMeters implements AutoCloseable {
+  private final MeterRegistry meters;
+  private final List<Meter> gauges;
+
+  RunMeters(MeterRegistry meters, AttemptSpec attemptSpec, RunReporter reporter) {
+    this.meters = meters;
+    Tags tags =
+        Tags.of(
+            MetricNames.RUN,
+            attemptSpec.runId(),
+            MetricNames.MODEL,
+            attemptSpec.spec().model().name().toLowerCase(Locale.ROOT));
+    this.gauges =
+        List.of(
+            register(MetricNames.RUN_LOSS, tags, reporter, r -> orNaN(r.progress().loss())),
+            register(
+                MetricNames.RUN_ACCURACY, tags, reporter, r -> orNaN(Score.accuracyOf(r.score()))),
+            register(MetricNames.RUN_ERROR, tags, reporter, r -> orNaN(Score.errorOf(r.score()))),
+            register(MetricNames.RUN_EPOCH, tags, reporter, r -> r.progress().epoch()),
+            register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
+  }
+
+  /** Zero unless the run is training. */
+  private static double speed(RunReporter reporter) {
+    RunProgress now = reporter.progress();
+    return now.phase() == RunProgress.Phase.TRAINING ? orNaN(now.imagesPerSecond()) : 0;
+  }
+
+  private static double orNaN(@Nullable Double value) {
+    return Objects.requireNonNullElse(value, Double.NaN);
+  }
+
+  private Gauge register(
+      String name, Tags tags, RunReporter reporter, ToDoubleFunction<RunReporter> value) {
+    return Gauge.builder(name, reporter, value).tags(tags).register(meters);
+  }
+
+  @Override
+  public void close() {
+    gauges.forEach(meters::remove);
+  }
+}

@@ -1,0 +1,241 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.EncodingProgress;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.EarlyStopReport;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.IterationReport;
+import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.node.worker.WorkerLoadMeter;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Reports what an attempt does: metrics to Kafka, lines to the log, progress to the heartbeat.
+ * Called by the training thread; any thread may call {@link #progress} and {@link #score}.
+ */
+final class RunReporter {
+  private static final Logger LOG = LoggerFactory.getLogger("run");
+
+  private final AttemptSpec attemptSpec;
+  private final String workerId;
+  private final Consumer<Metric> metrics;
+  private final Clock clock;
+  private final LongSupplier nanoTime;
+  private final WorkerLoadMeter load = new WorkerLoadMeter();
+  private long metricSequence;
+  private Instant lastPoint = Instant.MIN;
+  private @Nullable RunWorkers workers;
+  private @Nullable RunWorkers unsentWorkers;
+  private volatile RunProgress progress;
+  private volatile @Nullable Score score;
+
+  RunReporter(
+      AttemptSpec attemptSpec,
+      String workerId,
+      Consumer<Metric> metrics,
+      Clock clock,
+      LongSupplier nanoTime) {
+    this.attemptSpec = attemptSpec;
+    this.workerId = workerId;
+    this.metrics = metrics;
+    this.clock = clock;
+    this.nanoTime = nanoTime;
+    int epochs = attemptSpec.spec().hyperparameters().epochs();
+    this.progress =
+        new RunProgress(
+            attemptSpec.runId(),
+            attemptSpec.attempt(),
+            RunProgress.Phase.LOADING,
+            0,
+            epochs,
+            0,
+            0,
+            null,
+            null);
+  }
+
+  RunProgress progress() {
+    return progress.withThreads(ComputeThreads.shared().allowed());
+  }
+
+  /** Validation score after the last epoch; null before the first validation. */
+  @Nullable Score score() {
+    return score;
+  }
+
+  /** The attempt resumes from a checkpoint. */
+  void startFrom(int epochsDone, long iteration) {
+    RunProgress was = progress;
+    show(was.phase(), epochsDone, was.epochs(), iteration, was.totalIterations(), null, null);
+  }
+
+  void enterPhase(RunProgress.Phase phase) {
+    RunProgress was = progress;
+    show(
+        phase,
+        was.epoch(),
+        was.epochs(),
+        was.iteration(),
+        was.totalIterations(),
+        was.loss(),
+        was.imagesPerSecond());
+  }
+
+  /** Shown until the attempt enters a phase. */
+  void encoding(EncodingProgress encoded) {
+    progress = progress.withEncoding(encoded);
+  }
+
+  private void show(
+      RunProgress.Phase phase,
+      int epoch,
+      int epochs,
+      long iteration,
+      long totalIterations,
+      @Nullable Double loss,
+      @Nullable Double imagesPerSecond) {
+    progress =
+        new RunProgress(
+            attemptSpec.runId(),
+            attemptSpec.attempt(),
+            phase,
+            epoch,
+            epochs,
+            iteration,
+            totalIterations,
+            loss,
+            imagesPerSecond,
+            phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING
+                ? workers
+                : null,
+            /* workerLimit= */ null,
+            /* encoding= */ null,
+            Score.errorOf(score));
+  }
+
+  /** What each worker contributes; the next progress and the next metric contain it. */
+  void workersMeasured(RunWorkers measured) {
+    workers = measured.count() == 1 ? null : measured;
+    unsentWorkers = workers;
+  }
+
+  /** The progress and the metric have the same numbers. */
+  void iterationDone(IterationReport report) {
+    show(
+        RunProgress.Phase.TRAINING,
+        report.epoch(),
+        report.epochs(),
+        report.iteration(),
+        report.totalIterations(),
+        report.loss(),
+        report.imagesPerSecond());
+    Instant learned = clock.instant().minus(report.age());
+    lastPoint = learned.isAfter(lastPoint) ? learned : lastPoint;
+    RunWorkers measured = workers;
+    metrics.accept(
+        new Metric.Iteration(
+            attemptSpec.runId(),
+            attemptSpec.attempt(),
+            ++metricSequence,
+            workerId,
+            report.epoch(),
+            report.epochs(),
+            report.iteration(),
+            report.totalIterations(),
+            report.loss(),
+            report.imagesPerSecond(),
+            lastPoint,
+            measured == null ? null : measured.count(),
+            rounded(Score.accuracyOf(report.score())),
+            load.measure(nanoTime.getAsLong()),
+            unsentWorkers));
+    unsentWorkers = null;
+  }
+
+  /** Enough for a chart; all digits would make each metric longer. */
+  private static @Nullable Double rounded(@Nullable Double value) {
+    return value == null ? null : Math.round(value * 1e4) / 1e4;
+  }
+
+  /** For the log, such as {@code accuracy 98.71 %}. */
+  static String text(Score score) {
+    return score.metric().isShare()
+        ? String.format(Locale.ROOT, "%s %.2f %%", score.metric().word(), 100 * score.value())
+        : String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
+  }
+
+  void epochDone(EpochReport report) {
+    score = report.validation().map(EvaluationResult::score).orElse(null);
+    metrics.accept(
+        new Metric.Epoch(
+            attemptSpec.runId(),
+            attemptSpec.attempt(),
+            ++metricSequence,
+            workerId,
+            report.epoch(),
+            report.epochs(),
+            report.iteration(),
+            report.trainLoss(),
+            report.validation().map(EvaluationResult::loss).orElse(null),
+            Score.accuracyOf(score),
+            report.seconds(),
+            report.imagesPerSecond(),
+            clock.instant(),
+            Score.errorOf(score)));
+  }
+
+  /** The epoch and the iteration done are the last ones, although more were planned. */
+  void stoppedEarly(EarlyStopReport stop) {
+    RunProgress was = progress;
+    show(
+        was.phase(),
+        stop.epoch(),
+        stop.epoch(),
+        stop.iteration(),
+        stop.iteration(),
+        was.loss(),
+        was.imagesPerSecond());
+    info(
+        String.format(
+            Locale.ROOT,
+            "stopped early after epoch %d of %d: the validation %s has not improved since"
+                + " epoch %d",
+            stop.epoch(),
+            stop.planned(),
+            stop.metric().word(),
+            stop.lastImprovement()));
+  }
+
+  /** Logs a line that belongs to the run. */
+  void info(String message) {
+    log(Level.INFO, message);
+  }
+
+  void warn(String message) {
+    log(Level.WARN, message);
+  }
+
+  void error(String message) {
+    log(Level.ERROR, message);
+  }
+
+  private void log(Level level, String message) {
+    LOG.atLevel(level)
+        .addKeyValue("runId", attemptSpec.runId())
+        .addKeyValue("attempt", attemptSpec.attempt())
+        .log("{}", message);
+  }
+}

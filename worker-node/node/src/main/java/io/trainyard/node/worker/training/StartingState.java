@@ -1,0 +1,54 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.Steering;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.AppliedSteering;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * The state from which an attempt starts to train.
+ *
+ * @param iteration iterations already done
+ * @param setUp makes the job start from this state and repeat the recorded steering
+ */
+record StartingState(
+    long iteration,
+    int epochsDone,
+    BiFunction<TrainingJob, List<AppliedSteering>, TrainingJob> setUp) {
+
+  static StartingState newNetwork() {
+    return new StartingState(0, 0, TrainingJob::withRecordedSteering);
+  }
+
+  /** A checkpoint of this run, or of a run that this one reproduces exactly. */
+  static StartingState resumed(TrainingSnapshot state) {
+    return new StartingState(
+        state.progress().iteration(),
+        state.progress().epochsDone(),
+        (job, steering) -> job.resumingFrom(state, steering));
+  }
+
+  /** The trained network of another run. */
+  static StartingState continued(NetworkState network) {
+    return new StartingState(
+        network.iteration(),
+        network.epoch(),
+        (job, steering) -> job.continuingFrom(network).withRecordedSteering(steering));
+  }
+
+  TrainingJob applyTo(TrainingJob job, List<Steering> plan) {
+    List<AppliedSteering> recorded = new ArrayList<>();
+    for (Steering steering : plan) {
+      Long after = steering.iteration();
+      if (after != null) {
+        // The journal names the last iteration before a change, the engine the first one after it.
+        recorded.add(AppliedSteering.recorded(TrainingControl.request(steering), after + 1));
+      }
+    }
+    return setUp.apply(job, recorded);
+  }
+}

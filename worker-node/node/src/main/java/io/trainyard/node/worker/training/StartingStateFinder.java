@@ -1,0 +1,160 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.checkpoint.CheckpointFile;
+import io.trainyard.engine.checkpoint.InvalidCheckpointException;
+import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.model.InvalidModelException;
+import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.blob.CorruptBlobException;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the state from which an attempt starts: the run's newest valid checkpoint, else the
+ * checkpoint or model that the run was submitted with, else a new network. Reads Cassandra
+ * directly, not the cache. Blocking; throws if the store is unavailable. Thread-safe.
+ */
+final class StartingStateFinder {
+  private static final Logger LOG = LoggerFactory.getLogger(StartingStateFinder.class);
+
+  private final BlobStore blobs;
+
+  StartingStateFinder(BlobStore blobs) {
+    this.blobs = blobs;
+  }
+
+  /**
+   * @param submitted describes the run as it was submitted
+   * @throws UnusableStartingStateException if the checkpoint or model that the run was submitted
+   *     with cannot be used; starting with a new network instead would be a different run
+   */
+  StartingState find(AttemptSpec attemptSpec, ModelProvenance submitted) {
+    for (io.trainyard.contract.run.Checkpoint saved : attemptSpec.checkpoints()) {
+      try {
+        TrainingCheckpoint checkpoint = readCheckpoint(saved);
+        checkpoint.checkFits(attemptSpec.runId(), submitted);
+        if (checkpoint.iteration() != saved.iteration()) {
+          throw new InvalidCheckpointException("has another iteration than the journal says");
+        }
+        return StartingState.resumed(checkpoint.state());
+      } catch (InvalidCheckpointException | CorruptBlobException e) {
+        LOG.atWarn()
+            .addKeyValue("runId", attemptSpec.runId())
+            .addKeyValue("attempt", attemptSpec.attempt())
+            .log("skipped the checkpoint of iteration {}: {}", saved.iteration(), e.getMessage());
+      }
+    }
+    io.trainyard.contract.run.Checkpoint start = attemptSpec.startFrom();
+    if (start == null) {
+      return StartingState.newNetwork();
+    }
+    try {
+      return fromOtherRun(start, submitted);
+    } catch (InvalidCheckpointException | InvalidModelException | CorruptBlobException e) {
+      throw new UnusableStartingStateException(e);
+    }
+  }
+
+  private StartingState fromOtherRun(
+      io.trainyard.contract.run.Checkpoint start, ModelProvenance submitted) {
+    boolean model =
+        blobs.find(start.blobId()).map(blob -> blob.kind() == BlobKind.MODEL).orElse(false);
+    if (model) {
+      return StartingState.continued(readModel(start.blobId(), submitted));
+    }
+    TrainingCheckpoint checkpoint = readCheckpoint(start);
+    requireSameEncoder(checkpoint.provenance(), submitted);
+    requireSameFolds(checkpoint.provenance(), submitted);
+    if (checkpoint.state().progress().epoch().iterations() == 0) {
+      // A checkpoint at the end of an epoch is only used for its network, so other hyperparameters
+      // are allowed.
+      return StartingState.continued(checkpoint.state().network());
+    }
+    checkpoint.checkFits(checkpoint.runId(), submitted);
+    return StartingState.resumed(checkpoint.state().forNewTraining());
+  }
+
+  /** Two encoders can give equally many numbers, which the layout does not tell apart. */
+  private static void requireSameEncoder(ModelProvenance start, ModelProvenance submitted) {
+    if (!Encoder.of(start.hyperparameters()).equals(Encoder.of(submitted.hyperparameters()))) {
+      throw new InvalidCheckpointException("has learned with another encoder than the run's");
+    }
+  }
+
+  /** With other folds, the networks would have learned the items that are held out. */
+  private static void requireSameFolds(ModelProvenance start, ModelProvenance submitted) {
+    int folds = submitted.hyperparameters().folds();
+    boolean sameItems =
+        start.datasetId().equals(submitted.datasetId())
+            && start.hyperparameters().seed() == submitted.hyperparameters().seed();
+    if (start.networkCount() != folds || (folds > 1 && !sameItems)) {
+      throw new InvalidCheckpointException("has learned with other folds than the run's");
+    }
+  }
+
+  /** A model of several networks has no moments. */
+  private static NetworkState readFolds(Path file, ModelProvenance model) throws IOException {
+    List<FloatArray> parameters = new ArrayList<>();
+    for (int fold = 0; fold < model.networkCount(); fold++) {
+      parameters.add(ModelFile.readState(file, fold).parameters());
+    }
+    return new NetworkState(
+        FloatArray.joined(parameters), FloatArray.zeros(0), model.iterations(), model.epochs());
+  }
+
+  private NetworkState readModel(String id, ModelProvenance submitted) {
+    try {
+      Path copy = Files.createTempFile("trainyard-start", ".zip");
+      try {
+        try (OutputStream out = Files.newOutputStream(copy)) {
+          if (!blobs.copyTo(id, out)) {
+            throw missing(id);
+          }
+        }
+        ModelProvenance model = ModelFile.check(copy);
+        requireSameEncoder(model, submitted);
+        requireSameFolds(model, submitted);
+        if (!model.layout().equals(submitted.layout())) {
+          throw new InvalidCheckpointException("is a model with another network than the run's");
+        }
+        return model.networkCount() == 1 ? ModelFile.readState(copy, 0) : readFolds(copy, model);
+      } finally {
+        PatientFiles.delete(copy);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Reads while the bytes arrive, because a large checkpoint does not fit into the heap. */
+  private TrainingCheckpoint readCheckpoint(io.trainyard.contract.run.Checkpoint saved) {
+    String id = saved.blobId();
+    try (InputStream in =
+        new BufferedInputStream(blobs.open(id).orElseThrow(() -> missing(id)), 1 << 16)) {
+      return CheckpointFile.read(in, saved.bytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static CorruptBlobException missing(String id) {
+    return new CorruptBlobException(id, "it does not exist");
+  }
+}

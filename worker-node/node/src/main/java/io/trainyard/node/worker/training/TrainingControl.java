@@ -1,0 +1,202 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.error.ErrorType;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.run.Steering;
+import io.trainyard.engine.train.HyperparameterRequest;
+import io.trainyard.engine.train.SteerableHyperparameter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes requests from the worker, which never waits, to the training thread. Thread-safe. */
+final class TrainingControl {
+  private static final Logger LOG = LoggerFactory.getLogger(TrainingControl.class);
+  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** How to stop; a later constant overrides an earlier one. */
+  enum StopMode {
+    NONE,
+    AFTER_SAVE,
+    IMMEDIATE
+  }
+
+  private final BooleanSupplier mayTrain;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+  private final AtomicLong steps = new AtomicLong();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private volatile StopMode stopMode = StopMode.NONE;
+  private volatile boolean started;
+  private volatile List<HyperparameterRequest> pendingSteering = List.of();
+
+  /**
+   * @param mayTrain called before every step, so it must be fast
+   */
+  TrainingControl(BooleanSupplier mayTrain) {
+    this.mayTrain = mayTrain;
+  }
+
+  void begin() {
+    change(() -> started = true);
+  }
+
+  void stop(StopMode how) {
+    change(() -> stopMode = stopMode.compareTo(how) > 0 ? stopMode : how);
+  }
+
+  void recheckPermission() {
+    change(() -> {});
+  }
+
+  private void change(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  StopMode stopMode() {
+    return stopMode;
+  }
+
+  void steer(List<Steering> pending) {
+    List<HyperparameterRequest> requests = new ArrayList<>();
+    for (Steering steering : pending) {
+      try {
+        requests.add(request(steering));
+      } catch (TrainyardException e) {
+        LOG.warn("ignored a steering request: {}", e.getMessage());
+      }
+    }
+    pendingSteering = List.copyOf(requests);
+  }
+
+  static HyperparameterRequest request(Steering steering) {
+    SteerableHyperparameter key =
+        steering.key() == SteerKey.EPOCHS
+            ? SteerableHyperparameter.EPOCHS
+            : SteerableHyperparameter.LEARNING_RATE;
+    return new HyperparameterRequest(key, steering.value(), steering.request());
+  }
+
+  List<HyperparameterRequest> pendingSteering() {
+    return pendingSteering;
+  }
+
+  void countStep() {
+    steps.incrementAndGet();
+  }
+
+  long steps() {
+    return steps.get();
+  }
+
+  boolean isWaiting() {
+    return waiting.get() > 0;
+  }
+
+  /** Waits for {@link #begin}; throws {@link TrainingStoppedException} on a stop request. */
+  void awaitBegin() {
+    waiting.incrementAndGet();
+    lock.lock();
+    try {
+      while (!started && stopMode == StopMode.NONE) {
+        changed.awaitUninterruptibly();
+      }
+    } finally {
+      lock.unlock();
+      waiting.decrementAndGet();
+    }
+    if (stopMode != StopMode.NONE) {
+      throw new TrainingStoppedException();
+    }
+  }
+
+  /** Called before every step: waits while the training is suspended. */
+  boolean isStopRequested() {
+    if (stopMode == StopMode.NONE && !mayTrain.getAsBoolean()) {
+      awaitPermission();
+    }
+    return stopMode != StopMode.NONE;
+  }
+
+  private void awaitPermission() {
+    lock.lock();
+    try {
+      while (stopMode == StopMode.NONE && !mayTrain.getAsBoolean()) {
+        changed.awaitUninterruptibly();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Calls a store until it answers; throws {@link TrainingStoppedException} on any stop request.
+   */
+  <T> T retryUntilStop(Supplier<T> request) {
+    return retry(request, StopMode.AFTER_SAVE);
+  }
+
+  /** The same for work that is still to be done after a stop request, unless that is immediate. */
+  <T> T retryUntilImmediateStop(Supplier<T> request) {
+    return retry(request, StopMode.IMMEDIATE);
+  }
+
+  private <T> T retry(Supplier<T> request, StopMode giveUpAt) {
+    waiting.incrementAndGet();
+    try {
+      while (true) {
+        try {
+          T answer = request.get();
+          countStep();
+          return answer;
+        } catch (TrainyardException e) {
+          if (e.code().type() != ErrorType.EXTERNAL) {
+            throw e;
+          }
+          LOG.warn("a store is unavailable; trying again: {}", e.getMessage());
+        }
+        await(RETRY_NANOS, giveUpAt);
+      }
+    } finally {
+      waiting.decrementAndGet();
+    }
+  }
+
+  /** Waits for a time; throws {@link TrainingStoppedException} on any stop request. */
+  void awaitUnlessStopped(Duration time) {
+    await(time.toNanos(), StopMode.AFTER_SAVE);
+  }
+
+  private void await(long nanos, StopMode giveUpAt) {
+    lock.lock();
+    try {
+      long left = nanos;
+      while (left > 0 && stopMode.compareTo(giveUpAt) < 0) {
+        left = changed.awaitNanos(left);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TrainingStoppedException();
+    } finally {
+      lock.unlock();
+    }
+    if (stopMode.compareTo(giveUpAt) >= 0) {
+      throw new TrainingStoppedException();
+    }
+  }
+}

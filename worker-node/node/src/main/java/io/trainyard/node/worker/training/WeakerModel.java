@@ -1,0 +1,36 @@
+package io.trainyard.node.worker.training;
+
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.node.worker.AttemptSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Marks the result of a run for which the master could not get the encoder that it wanted. */
+final class WeakerModel {
+  private WeakerModel() {}
+
+  static Assessment mark(Assessment assessment, AttemptSpec attempt) {
+    return Optional.ofNullable(attempt.spec().choice())
+        .flatMap(ModelChoice::missedEncoder)
+        .map(
+            encoder ->
+                FindingCode.WEAKER_MODEL.with(
+                    Remedy.trainWithEncoder(attempt.datasetId(), encoder), encoder))
+        .map(weaker -> assessment.withFindings(before(weaker, assessment.findings())))
+        .orElse(assessment);
+  }
+
+  private static List<Finding> before(Finding weaker, List<Finding> others) {
+    return Stream.concat(
+            Stream.of(weaker),
+            others.stream()
+                .filter(one -> !one.code().equals(FindingCode.PRETRAINED_WOULD_HELP.name())))
+        .limit(Finding.MAX_PER_RUN)
+        .toList();
+  }
+}

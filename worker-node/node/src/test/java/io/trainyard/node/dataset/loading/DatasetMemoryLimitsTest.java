@@ -1,0 +1,27 @@
+package io.trainyard.node.dataset.loading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DatasetMemoryLimitsTest {
+  private static final long CHUNK = 5_000_000;
+
+  /** MNIST has 14 chunks. */
+  @ParameterizedTest
+  @CsvSource({"14, 13", "2, 1", "1, 1", "33, 32", "200, 32"})
+  void aStreamedDatasetTakesNoMoreMemoryThanAHeldOne(int heldChunks, int window) {
+    DatasetMemoryLimits limits = new DatasetMemoryLimits(heldChunks * CHUNK, 32);
+
+    assertThat(limits.fits(heldChunks)).isTrue();
+    assertThat(limits.fits(heldChunks + 1L)).isFalse();
+    assertThat(limits.streamedWindow()).isEqualTo(window);
+  }
+
+  @Test
+  void theWindowIsAsChosenIfEveryDatasetIsStreamed() {
+    assertThat(new DatasetMemoryLimits(0, 32).streamedWindow()).isEqualTo(32);
+  }
+}

@@ -1,0 +1,209 @@
+package io.trainyard.node.master.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
+import io.trainyard.contract.dataset.FoldBasis;
+import io.trainyard.contract.dataset.StoredVersion;
+import io.trainyard.contract.dataset.VersionChanges;
+import io.trainyard.contract.dataset.VersionInfo;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.run.RunScenario;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ImprovementFinderTest {
+  private static final int ITEMS = 30;
+
+  private final RunScenario scenario = new RunScenario();
+  private final Owner owner = scenario.worker("worker-1");
+  private final Map<String, DatasetManifest> manifests = new HashMap<>();
+  private final Map<String, byte[]> blobs = new HashMap<>();
+
+  /** Version 2 merges the classes 0 and 1 and reverses the items; version 3 swaps the classes. */
+  ImprovementFinderTest() {
+    ByteBuffer reversed = ByteBuffer.allocate(ITEMS * Integer.BYTES);
+    IntStream.range(0, ITEMS).forEach(at -> reversed.putInt(ITEMS - 1 - at));
+    blobs.put("reversed", reversed.array());
+    manifests.put("v1", manifest(3, null));
+    manifests.put("v2", manifest(2, version(2, List.of(0, 0, 1))));
+    manifests.put("v3", manifest(2, version(3, List.of(1, 0))));
+    manifests.put("other", manifest(3, null));
+  }
+
+  @Test
+  void followsItemsAndClassesThroughAVersionWithoutAModel() throws IOException {
+    // It confuses only the classes that are merged later.
+    train("first", "v1", null, answers(at -> at / 10, at -> at < 20 ? 0 : 2));
+    train("third", "v3", "first", answers(at -> at < 10 ? 0 : 1, at -> at < 9 ? 0 : 1));
+
+    Improvement found = find("third", null);
+
+    assertThat(found.sinceRunId()).isEqualTo("first");
+    assertThat(found.before()).isEqualTo(ScoreMetric.ACCURACY.of(1));
+    assertThat(List.of(found.fixed(), found.broken())).containsExactly(0, 1);
+    assertThat(found.caveats()).containsExactly(Improvement.CLASSES_MERGED);
+  }
+
+  @Test
+  void prefersAnAncestorToTheNewestRunOfTheNearestVersion() throws IOException {
+    train("first", "v1", null, null);
+    train("older", "v2", null, null);
+    train("newer", "v2", null, null);
+    train("late", "v1", null, null);
+    train("child", "v3", "first", null);
+    train("grandchild", "v3", "child", null);
+    train("orphan", "v3", null, null);
+
+    assertThat(find("grandchild", null).sinceRunId()).isEqualTo("first");
+    assertThat(find("orphan", null).sinceRunId()).isEqualTo("newer");
+  }
+
+  @Test
+  void saysWhyItCannotCompare() throws IOException {
+    train("first", "v1", null, null);
+    train("foreign", "other", null, null);
+    train("second", "v2", "foreign", answers(at -> 0, at -> 0));
+
+    assertUnknown(find("first", null), Improvement.NO_EARLIER_MODEL);
+    assertUnknown(find("second", null), Improvement.NO_ANSWERS);
+    assertUnknown(find("second", "foreign"), Improvement.OTHER_DATASET);
+    assertUnknown(find("first", "second"), Improvement.OTHER_DATASET);
+    manifests.remove("v1");
+    assertUnknown(find("second", "first"), Improvement.OTHER_DATASET);
+    manifests.remove("v2");
+    assertUnknown(find("second", null), Improvement.NO_EARLIER_MODEL);
+  }
+
+  @Test
+  void namesNewClassesAndOtherSettings() throws IOException {
+    manifests.put("v2", manifest(4, version(2, List.of(0, 1, 2))));
+    train("first", "v1", null, answers(at -> 0, at -> 0));
+    train("longer", "v2", null, answers(at -> 0, at -> 0));
+
+    assertThat(find("longer", null).caveats())
+        .containsExactly(Improvement.CLASSES_ADDED, Improvement.OTHER_SETTINGS);
+    assertThat(find("first", "first").outcome()).isEqualTo(Improvement.WITHIN_NOISE);
+  }
+
+  private static void assertUnknown(Improvement found, String caveat) {
+    assertThat(found.outcome()).isEqualTo(Improvement.UNKNOWN);
+    assertThat(found.caveats()).containsExactly(caveat);
+  }
+
+  private Improvement find(String model, @Nullable String since) throws IOException {
+    StoredModelLoader.Blobs answers =
+        (id, out) -> {
+          out.write(blob(id));
+          return true;
+        };
+    return new ImprovementFinder(answers, id -> VersionChain.find(id, this::stored, this::blob))
+        .find(scenario.registry(), model, since);
+  }
+
+  private byte[] blob(String id) {
+    return Objects.requireNonNull(blobs.get(id));
+  }
+
+  private DatasetManifest stored(String id) {
+    return Optional.ofNullable(manifests.get(id))
+        .orElseThrow(() -> new TrainyardException(ErrorCode.DATASET_NOT_FOUND, id));
+  }
+
+  private void train(
+      String id, String dataset, @Nullable String parent, @Nullable ModelAnswers answers)
+      throws IOException {
+    if (answers != null) {
+      blobs.put(id, answers.bytes());
+    }
+    Hyperparameters usual = RunScenario.spec().hyperparameters();
+    RunSpec spec =
+        new RunSpec(
+            ModelType.MLP,
+            dataset,
+            id.equals("longer") ? usual.withEpochs(99) : usual,
+            null,
+            List.of());
+    Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
+    scenario
+        .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null))
+        .then(new JournalEvent.AttemptOpened(id, 1, "worker-1", dataset))
+        .claimed(id, owner)
+        .then(
+            new JournalEvent.Succeeded(
+                id, 1, owner, RunScenario.result().withAnswers(answers == null ? null : id)));
+  }
+
+  private static ModelAnswers answers(IntUnaryOperator label, IntUnaryOperator answer) {
+    return new ModelAnswers(
+        ScoreMetric.ACCURACY,
+        IntStream.range(0, ITEMS)
+            .mapToObj(
+                at ->
+                    new Answer(
+                        at,
+                        at,
+                        List.of((double) label.applyAsInt(at)),
+                        List.of((double) answer.applyAsInt(at))))
+            .toList());
+  }
+
+  private static StoredVersion version(int number, List<Integer> classMap) {
+    VersionInfo info =
+        new VersionInfo(
+            number, "v" + (number - 1), new VersionChanges(0, 0, 0, 0, 0, Map.of(), null));
+    return new StoredVersion(
+        info,
+        classMap,
+        ITEMS,
+        0,
+        List.of("reversed"),
+        List.of(),
+        List.of(),
+        new FoldBasis(ITEMS, 0, 0, List.of(), List.of()));
+  }
+
+  private static DatasetManifest manifest(int classes, @Nullable StoredVersion version) {
+    DatasetSplit none = new DatasetSplit(0, List.of());
+    return new DatasetManifest(
+        "kind",
+        List.of(1),
+        classes,
+        List.of(),
+        false,
+        null,
+        null,
+        new DatasetSplit(ITEMS, List.of()),
+        none,
+        none,
+        null,
+        null,
+        null,
+        null,
+        null,
+        version);
+  }
+}

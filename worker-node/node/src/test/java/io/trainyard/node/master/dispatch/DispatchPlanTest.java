@@ -1,0 +1,170 @@
+package io.trainyard.node.master.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
+import io.trainyard.contract.journal.JournalEvent.ClaimExpired;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunScenario;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class DispatchPlanTest {
+  private final RunScenario scenario = new RunScenario();
+
+  @Test
+  void assignsQueuedRunsToFreeSlotsInOrder() {
+    Owner one = scenario.worker("worker-1");
+    Owner two = scenario.worker("worker-2");
+    scenario.submitted("a").submitted("b").submitted("c");
+
+    assertThat(plan(List.of(heartbeat(two, 1), heartbeat(one, 1)), DispatchPlanTest::ready))
+        .containsExactly("a on worker-1", "b on worker-2");
+  }
+
+  @Test
+  void slotOfAnOpenedAttemptIsNotFree() {
+    Owner one = scenario.worker("worker-1");
+    scenario.submitted("a").submitted("b").then(new AttemptOpened("a", 1, "worker-1", "d"));
+
+    assertThat(plan(List.of(heartbeat(one, 1)), DispatchPlanTest::ready)).isEmpty();
+  }
+
+  @Test
+  void heartbeatOfAnOlderProcessOffersNoSlots() {
+    Owner old = scenario.worker("worker-1");
+    scenario.worker("worker-1");
+    scenario.submitted("a");
+
+    assertThat(plan(List.of(heartbeat(old, 1)), DispatchPlanTest::ready)).isEmpty();
+  }
+
+  @Test
+  void workerWithoutPartitionsGetsNoRuns() {
+    Owner one = scenario.worker("worker-1");
+    scenario.submitted("a");
+
+    assertThat(plan(List.of(heartbeat(one, 1, List.of())), DispatchPlanTest::ready)).isEmpty();
+  }
+
+  @Test
+  void workerThatDidNotClaimIsChosenAgainOnlyIfThereIsNoOther() {
+    Owner one = scenario.worker("worker-1");
+    Owner two = scenario.worker("worker-2");
+    scenario.submitted("a").opened("a", 1).then(new ClaimExpired("a", 1));
+
+    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), DispatchPlanTest::ready))
+        .containsExactly("a on worker-2");
+    assertThat(plan(List.of(heartbeat(one, 1)), DispatchPlanTest::ready))
+        .containsExactly("a on worker-1");
+  }
+
+  @Test
+  void runThatIsNotReadyLetsTheNextOneStart() {
+    Owner one = scenario.worker("worker-1");
+    scenario.submitted("a").submitted("b");
+
+    assertThat(
+            plan(
+                List.of(heartbeat(one, 1)),
+                run -> run.id().equals("a") ? Optional.empty() : Optional.of("d")))
+        .containsExactly("b on worker-1");
+  }
+
+  @Test
+  void newerDatasetWaitsForAWorkerThatReadsItAndLetsOthersStart() {
+    Owner older = scenario.worker("worker-1");
+    Owner upgraded = scenario.worker("worker-2");
+    scenario.submitted("a").submitted("b");
+    Function<Run, Optional<String>> ready =
+        run -> Optional.of(run.id().equals("a") ? "newer" : "d");
+
+    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 1)), ready))
+        .containsExactly("a on worker-2", "b on worker-1");
+    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 0)), ready))
+        .containsExactly("b on worker-1");
+  }
+
+  @Test
+  void slotOfAPendingOpeningIsNotUsedTwice() {
+    Owner one = scenario.worker("worker-1");
+    Owner two = scenario.worker("worker-2");
+    scenario.submitted("a").submitted("b").submitted("c");
+    AttemptOpened pending = new AttemptOpened("a", 1, "worker-1", "d");
+
+    assertThat(plan(List.of(heartbeat(one, 1)), pending)).isEmpty();
+    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), pending))
+        .containsExactly("b on worker-2");
+  }
+
+  @Test
+  void runThatOvertakesAPendingOneGetsAnotherWorker() {
+    Owner one = scenario.worker("worker-1");
+    Owner two = scenario.worker("worker-2");
+    scenario.submitted("first").submitted("second");
+
+    // The later run was alone in the queue when it got worker-1.
+    AttemptOpened pending = new AttemptOpened("second", 1, "worker-1", "d");
+
+    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), pending))
+        .containsExactly("first on worker-2");
+  }
+
+  private List<String> plan(
+      List<Heartbeat.OfWorker> workers, Function<Run, Optional<String>> ready) {
+    return plan(workers, ready, id -> Optional.empty());
+  }
+
+  private List<String> plan(List<Heartbeat.OfWorker> workers, AttemptOpened pending) {
+    return plan(
+        workers,
+        DispatchPlanTest::ready,
+        id -> Optional.<JournalEvent>of(pending).filter(event -> id.equals(pending.runId())));
+  }
+
+  private List<String> plan(
+      List<Heartbeat.OfWorker> workers,
+      Function<Run, Optional<String>> ready,
+      Function<String, Optional<JournalEvent>> pending) {
+    return DispatchPlan.plan(
+            scenario.registry(),
+            workers,
+            ready,
+            (worker, dataset) ->
+                !dataset.equals("newer") || worker.owner().workerId().equals("worker-2"),
+            pending)
+        .stream()
+        .map(o -> o.run().id() + " on " + o.worker().owner().workerId())
+        .toList();
+  }
+
+  private static Optional<String> ready(Run run) {
+    return Optional.of("dataset of " + run.id());
+  }
+
+  private static Heartbeat.OfWorker heartbeat(Owner owner, int free) {
+    return heartbeat(owner, free, List.of(0));
+  }
+
+  private static Heartbeat.OfWorker heartbeat(Owner owner, int free, List<Integer> partitions) {
+    return new Heartbeat.OfWorker(
+        owner,
+        0,
+        "http://127.0.0.1:8000",
+        "cpu",
+        1,
+        free,
+        partitions,
+        List.of(),
+        List.of(),
+        false,
+        null,
+        Instant.EPOCH);
+  }
+}

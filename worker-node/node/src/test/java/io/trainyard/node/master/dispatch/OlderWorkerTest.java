@@ -1,0 +1,60 @@
+package io.trainyard.node.master.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.master.ManualTimer;
+import io.trainyard.node.master.TestHeartbeat;
+import io.trainyard.node.master.WorkerRegistry;
+import io.trainyard.node.run.RunScenario;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class OlderWorkerTest {
+  private final RunScenario scenario = new RunScenario();
+  private final ManualTimer timer = new ManualTimer();
+  private final WorkerRegistry workers = new WorkerRegistry(timer);
+  private final WaitReasons reasons =
+      new WaitReasons(
+          new DatasetReadiness() {
+            @Override
+            public Answer lookUp(String ref) {
+              return new Answer.Ready("newer");
+            }
+
+            @Override
+            public int format(String datasetId) {
+              return datasetId.equals("newer") ? 4 : 3;
+            }
+          },
+          (run, encoder) -> new WeightsReadiness.Answer.Ready(),
+          workers,
+          new RetryBackoff(timer, () -> 0),
+          () -> false);
+
+  @Test
+  void readsOnlyWhatTheLastReleaseHasWrittenAndTheRunSaysSo() throws IOException {
+    Heartbeat.OfWorker older = TestHeartbeat.of(scenario.worker("worker-1")).build();
+    Heartbeat.OfWorker upgraded =
+        (Heartbeat.OfWorker)
+            Json.read(
+                Json.text(older)
+                    .replaceFirst("}$", ",\"format\":4}")
+                    .getBytes(StandardCharsets.UTF_8),
+                Heartbeat.class);
+    scenario.submitted("a");
+
+    assertThat(reasons.canRead(older, "released")).isTrue();
+    assertThat(reasons.canRead(older, "newer")).isFalse();
+    assertThat(reasonWith(older)).startsWith("waits for an upgraded worker");
+    assertThat(reasonWith(upgraded)).startsWith("waits for a free worker");
+  }
+
+  private String reasonWith(Heartbeat.OfWorker worker) {
+    workers.onHeartbeat(worker, Instant.EPOCH);
+    return reasons.explain(scenario.run("a"), scenario.registry()).sentence();
+  }
+}

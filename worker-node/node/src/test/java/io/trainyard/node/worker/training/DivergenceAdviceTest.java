@@ -1,0 +1,38 @@
+package io.trainyard.node.worker.training;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.run.RunError;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.worker.AttemptSpec;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DivergenceAdviceTest {
+  private final AttemptSpec attempt =
+      new AttemptSpec("run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null);
+
+  @Test
+  void advisesToGoOnFromTheKeptNetworkWithTheSubmittedRate() {
+    RunError error = DivergenceAdvice.of(attempt, diverged(5), Optional.of(100L));
+
+    assertThat(error.code()).isEqualTo("DIVERGED");
+    assertThat(error.message())
+        .isEqualTo(
+            "The loss became 17.3 at iteration 130; the learning rate of 5 is probably too high."
+                + " The best network so far, of iteration 100, is kept as the last checkpoint. Go on from it with a rate"
+                + " of 0.001: trainyard continue run-1 --epochs 1");
+  }
+
+  @Test
+  void advisesToStartAgainWithATenthOfTheRateIfNothingIsKept() {
+    assertThat(DivergenceAdvice.of(attempt, diverged(0.001), Optional.empty()).message())
+        .endsWith("trainyard clone run-1 --set learning-rate=0.0001");
+  }
+
+  private static TrainingOutcome.Diverged diverged(double rate) {
+    return new TrainingOutcome.Diverged(130, 17.3, rate, Optional.empty());
+  }
+}

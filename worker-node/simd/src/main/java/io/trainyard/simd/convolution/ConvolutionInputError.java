@@ -1,0 +1,57 @@
+package io.trainyard.simd.convolution;
+
+import static io.trainyard.simd.convolution.ConvolutionForward.NO_WINNER;
+
+import java.util.Arrays;
+
+/**
+ * Computes the error of a convolution's input. Each patch gets the weights of the filters for which
+ * it won, multiplied by their errors. Not thread-safe.
+ */
+final class ConvolutionInputError {
+  private final int filters;
+  private final int[] windowStarts;
+  private final int[] patchStarts;
+  private final PaddedFilterWeights weights;
+
+  /** One list for each winner. The last takes the filters without one, which saves a condition. */
+  private final WeightedPatches[] filtersOfWinner = new WeightedPatches[NO_WINNER + 1];
+
+  private final int[] counts = new int[NO_WINNER + 1];
+
+  ConvolutionInputError(ConvolutionShape shape) {
+    this.filters = shape.filters();
+    this.windowStarts = shape.windowStarts();
+    this.patchStarts = shape.patchStarts();
+    this.weights = new PaddedFilterWeights(shape);
+    int row = weights.row();
+    Arrays.setAll(filtersOfWinner, i -> new WeightedPatches(filters, row, row, shape.inputRow()));
+  }
+
+  void load(float[] parameters, int from) {
+    weights.copyFrom(parameters, from);
+  }
+
+  /**
+   * Computes the error of one item.
+   *
+   * @param winners from {@link ConvolutionForward#apply}
+   */
+  void apply(float[] winners, float[] outputError, float[] inputError) {
+    Arrays.fill(inputError, 0);
+    int filterDistance = weights.start(1);
+    for (int window = 0; window < windowStarts.length; window++) {
+      Arrays.fill(counts, 0);
+      for (int filter = 0, i = window * filters; filter < filters; filter++, i++) {
+        int winner = (int) winners[i];
+        int place = counts[winner]++;
+        filtersOfWinner[winner].starts[place] = filter * filterDistance;
+        filtersOfWinner[winner].factors[place] = outputError[i];
+      }
+      for (int patch = 0; patch < patchStarts.length; patch++) {
+        int start = windowStarts[window] + patchStarts[patch];
+        filtersOfWinner[patch].addTo(inputError, start, weights.numbers(), counts[patch]);
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.trainyard.simd.convolution;
+
+import static io.trainyard.simd.convolution.ConvolutionShape.SIDE;
+import static io.trainyard.simd.convolution.WeightedPatches.STRIP;
+
+/**
+ * A number for each weight of a convolution, with those of each filter ordered like a patch of the
+ * input. Rows are filled up to whole strips of {@link WeightedPatches}. Not thread-safe.
+ */
+final class PaddedFilterWeights {
+  private final int row;
+  private final float[] numbers;
+
+  /** For each weight in the order of the parameters, its index in {@link #numbers}. */
+  private final int[] indexes;
+
+  private final int firstWeight;
+
+  PaddedFilterWeights(ConvolutionShape shape) {
+    this.row = ((shape.patchRow() - 1) / STRIP + 1) * STRIP;
+    this.numbers = new float[shape.filters() * SIDE * row];
+    this.indexes = new int[shape.filters() * shape.weights()];
+    this.firstWeight = shape.firstWeight(0);
+    int[] order = shape.weightOrder();
+    for (int filter = 0; filter < shape.filters(); filter++) {
+      for (int i = 0; i < order.length; i++) {
+        indexes[filter * order.length + order[i]] =
+            start(filter) + i / shape.patchRow() * row + i % shape.patchRow();
+      }
+    }
+  }
+
+  /** The distance between two rows. */
+  int row() {
+    return row;
+  }
+
+  /** The live array. */
+  float[] numbers() {
+    return numbers;
+  }
+
+  int start(int filter) {
+    return filter * SIDE * row;
+  }
+
+  /** Takes the weights from the convolution's parameters, which start at an index. */
+  void copyFrom(float[] parameters, int from) {
+    for (int i = 0; i < indexes.length; i++) {
+      numbers[indexes[i]] = parameters[from + firstWeight + i];
+    }
+  }
+
+  /** The opposite of {@link #copyFrom}. */
+  void copyTo(float[] parameters, int to) {
+    for (int i = 0; i < indexes.length; i++) {
+      parameters[to + firstWeight + i] = numbers[indexes[i]];
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.trainyard.simd.convolution;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * A list of patches, each with a factor, whose weighted sum can be added to another patch. A patch
+ * is three rows of an array. Not thread-safe.
+ */
+final class WeightedPatches {
+  /** Columns summed at once. Rows are read and written in whole strips. */
+  static final int STRIP = 3 * LANES;
+
+  private final int columns;
+  private final int sourceRow;
+  private final int destinationRow;
+
+  /** Callers fill both directly, because a call for each patch would take longer than its sum. */
+  final int[] starts;
+
+  final float[] factors;
+
+  /**
+   * @param sourceRow the distance between two rows of a patch in the source
+   * @param destinationRow the same in the destination
+   */
+  WeightedPatches(int capacity, int columns, int sourceRow, int destinationRow) {
+    this.columns = columns;
+    this.sourceRow = sourceRow;
+    this.destinationRow = destinationRow;
+    this.starts = new int[capacity];
+    this.factors = new float[capacity];
+  }
+
+  float sumOfFactors(int count) {
+    float sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += factors[i];
+    }
+    return sum;
+  }
+
+  /** Adds the weighted sum of the first patches of the list to the patch at an index. */
+  void addTo(float[] destination, int at, float[] source, int count) {
+    for (int column = 0; count > 0 && column < columns; column += STRIP) {
+      addStrip(destination, at + column, source, column, count);
+    }
+  }
+
+  private void addStrip(float[] destination, int at, float[] source, int column, int count) {
+    FloatVector a0 = FloatVector.zero(FLOATS);
+    FloatVector b0 = a0;
+    FloatVector c0 = a0;
+    FloatVector a1 = a0;
+    FloatVector b1 = a0;
+    FloatVector c1 = a0;
+    FloatVector a2 = a0;
+    FloatVector b2 = a0;
+    FloatVector c2 = a0;
+    for (int i = 0; i < count; i++) {
+      FloatVector factor = FloatVector.broadcast(FLOATS, factors[i]);
+      int from = starts[i] + column;
+      a0 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a0);
+      b0 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b0);
+      c0 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c0);
+      from += sourceRow;
+      a1 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a1);
+      b1 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b1);
+      c1 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c1);
+      from += sourceRow;
+      a2 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a2);
+      b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
+      c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
+    }
+    int second = at + destinationRow;
+    int third = second + destinationRow;
+    FloatVector.fromArray(FLOATS, destination, at).add(a0).intoArray(destination, at);
+    FloatVector.fromArray(FLOATS, destination, at + LANES)
+        .add(b0)
+        .intoArray(destination, at + LANES);
+    FloatVector.fromArray(FLOATS, destination, at + 2 * LANES)
+        .add(c0)
+        .intoArray(destination, at + 2 * LANES);
+    FloatVector.fromArray(FLOATS, destination, second).add(a1).intoArray(destination, second);
+    FloatVector.fromArray(FLOATS, destination, second + LANES)
+        .add(b1)
+        .intoArray(destination, second + LANES);
+    FloatVector.fromArray(FLOATS, destination, second + 2 * LANES)
+        .add(c1)
+        .intoArray(destination, second + 2 * LANES);
+    FloatVector.fromArray(FLOATS, destination, third).add(a2).intoArray(destination, third);
+    FloatVector.fromArray(FLOATS, destination, third + LANES)
+        .add(b2)
+        .intoArray(destination, third + LANES);
+    FloatVector.fromArray(FLOATS, destination, third + 2 * LANES)
+        .add(c2)
+        .intoArray(destination, third + 2 * LANES);
+  }
+}

@@ -1,9 +1,0 @@
-package io.trainyard.store.cassandra;
-
-/** The user name and password for Cassandra. */
-public record CassandraLogin(String user, String password) {
-  @Override
-  public String toString() {
-    return "CassandraLogin[" + user + "]";
-  }
-}
