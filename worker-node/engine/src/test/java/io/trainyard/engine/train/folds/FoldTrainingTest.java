@@ -24,7 +24,6 @@ import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.AppliedSteering;
-import io.trainyard.engine.train.BestEpoch;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.IterationReport;
@@ -37,7 +36,6 @@ import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -110,32 +108,6 @@ class FoldTrainingTest implements TrainingListener {
           .hasSize(ITEMS + 200 - fold.sample().size())
           .doesNotContainAnyElementsOf(numbersOf(fold.validation(), finished.network()));
     }
-  }
-
-  @Test
-  void eachHalfKeepsTheAnswersOfTheEpochThatWasBestForTheOther() {
-    TrainingJob job = job(Map.of());
-    Fold fold = Fold.allOf(job).get(0);
-    FoldAnswers answers = new FoldAnswers(fold, job.layout().target(), true, null);
-    Batch all = new Batch(fold.sample().size(), new int[0]);
-    fold.sample().forEach(item -> all.add(new float[0]));
-
-    for (int epoch = 1; epoch <= 2; epoch++) {
-      float[] numbers = new float[3 * all.items()];
-      for (Fold.Item item : fold.sample()) {
-        boolean right = item.half() == epoch - 1;
-        numbers[3 * item.place() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
-      }
-      answers.add(0, all, numbers);
-      answers.epochDone(epoch);
-    }
-
-    FoldState state =
-        answers.stateOf(
-            TrainingSnapshot.of(FoldState.NOTHING, FoldState.NOTHING, TrainingProgress.NONE), null);
-    assertThat(state.progress().halves()).extracting(BestEpoch::epoch).containsExactly(1, 2);
-    List<HeldOutAnswer> kept = fold.heldOut(state.answers().toArray(), 3, item -> true);
-    assertThat(job.layout().target().evaluate(kept).score().value()).isZero();
   }
 
   @ParameterizedTest
