@@ -88,7 +88,7 @@ public final class Assessor {
         judge.classFigures(evidence.answers()),
         judge.curve(evidence.answers()),
         judge.points(evidence.answers()),
-        ColumnPermutation.of(training, networks),
+        PermutationImportance.of(training, networks),
         describer.describe(worst),
         describer.describe(doubtful),
         List.of(),

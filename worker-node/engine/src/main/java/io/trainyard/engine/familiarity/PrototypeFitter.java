@@ -42,7 +42,7 @@ public record PrototypeFitter(ItemView view, Runnable step) {
     Set<FloatBuffer> seen = new HashSet<>();
     List<Point> different =
         training.stream().filter(point -> seen.add(FloatBuffer.wrap(point.numbers()))).toList();
-    if (different.size() < 2 * Clusters.MIN_POINTS) {
+    if (different.size() < 2 * KMeans.MIN_POINTS) {
       return Optional.empty();
     }
     float[] means = means(different);
@@ -79,7 +79,7 @@ public record PrototypeFitter(ItemView view, Runnable step) {
     for (List<float[]> group : groups(points, most)) {
       step.run();
       int wanted = Math.min(group.size() / POINTS_OF_MEAN, most * group.size() / points.size());
-      means.addAll(Clusters.means(group, Math.max(1, wanted)));
+      means.addAll(KMeans.means(group, Math.max(1, wanted)));
     }
     FloatBuffer all = FloatBuffer.allocate(means.size() * view.size());
     means.forEach(all::put);
@@ -97,13 +97,13 @@ public record PrototypeFitter(ItemView view, Runnable step) {
     List<List<float[]>> groups = new ArrayList<>();
     List<float[]> rest = new ArrayList<>();
     for (List<float[]> ofClass : classes.values()) {
-      if (classes.size() <= most && ofClass.size() >= Clusters.MIN_POINTS) {
+      if (classes.size() <= most && ofClass.size() >= KMeans.MIN_POINTS) {
         groups.add(ofClass);
       } else {
         rest.addAll(ofClass);
       }
     }
-    if (rest.size() >= Clusters.MIN_POINTS) {
+    if (rest.size() >= KMeans.MIN_POINTS) {
       groups.add(rest);
     }
     return groups;

@@ -36,7 +36,7 @@ record BacktestVerdict(ForecastPreparation model, List<Backtest> backtests) {
     if (backtests.isEmpty()) {
       return null;
     }
-    int season = LastSeason.of(model).season();
+    int season = SeasonalNaive.of(model).season();
     ForecastSpan span =
         new ForecastSpan(
             model.horizon(),
@@ -80,7 +80,7 @@ record BacktestVerdict(ForecastPreparation model, List<Backtest> backtests) {
     int freedom = gains.length - 1;
     return freedom >= 2
         && error(Backtest::mean) < error(Backtest::baseline)
-        && mean > Student.quantile(freedom) * Math.sqrt(squares / freedom / gains.length);
+        && mean > StudentT.quantile(freedom) * Math.sqrt(squares / freedom / gains.length);
   }
 
   /** The error relative to the true values; NaN unless they are amounts that are never negative. */

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
  *
  * @param step called between pieces of work; it may throw to stop
  */
-record Backtests(ForecastPreparation model, Members members, Runnable step) {
+record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable step) {
   private static final int MOST_SERIES = 100;
   private static final int MOST_ORIGINS = 16;
 
@@ -65,12 +65,13 @@ record Backtests(ForecastPreparation model, Members members, Runnable step) {
 
   private void run(List<Start> starts, List<Backtest> done) {
     List<Series> pasts = starts.stream().map(Start::past).toList();
-    List<Map<String, double[]>> forecasts = members.forecast(pasts);
-    List<double[]> baselines = LastSeason.of(model).forecast(pasts);
+    List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
+    List<double[]> baselines = SeasonalNaive.of(model).forecast(pasts);
     for (int i = 0; i < starts.size(); i++) {
       Series past = pasts.get(i);
       double[] mean =
-          Members.mean(past, forecasts.get(i), MemberWeights.of(members, done, past.end()));
+          ForecastEnsemble.mean(
+              past, forecasts.get(i), EnsembleWeights.of(ensemble, done, past.end()));
       done.add(
           new Backtest(past, starts.get(i).actual(), forecasts.get(i), mean, baselines.get(i)));
     }

@@ -57,7 +57,8 @@ record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> ba
       if (test.past().id().equals(series.id())
           && test.origin() >= first
           && test.origin() + model.horizon() <= free) {
-        List<PredictedNumber> steps = new Margins(model).around(test.mean(), test.past(), margins);
+        List<PredictedNumber> steps =
+            new ConformalIntervals(model).around(test.mean(), test.past(), margins);
         int happened = (int) Math.min(steps.size(), series.end() - test.origin());
         parts.add(
             0, new ForecastChart.Part((int) (test.origin() - first), steps.subList(0, happened)));

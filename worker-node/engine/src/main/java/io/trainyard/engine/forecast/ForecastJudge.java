@@ -21,17 +21,17 @@ record ForecastJudge(ForecastPreparation forecast) {
   WholeTables.Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step)
       throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();
-    Members members = Members.of(forecast, inUse);
-    List<Backtest> backtests = new Backtests(forecast, members, step).run(all);
-    Map<String, Double> weights = MemberWeights.of(members, backtests, Long.MAX_VALUE);
-    Shock shock = Shock.among(new Margins(forecast).byOrigin(backtests)).orElse(null);
+    ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inUse);
+    List<Backtest> backtests = new Backtests(forecast, ensemble, step).run(all);
+    Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
+    Shock shock = Shock.among(new ConformalIntervals(forecast).byOrigin(backtests)).orElse(null);
     ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
     ForecastPreparation blended = forecast.withBlend(blend);
     Charts charts = new Charts(blended, blend.margins(), backtests);
     Totals sums = new Totals(blended);
     List<ForecastChart> drawn = new ArrayList<>();
     Map<List<String>, PredictedNumber> totals = new HashMap<>();
-    new Forecasts(blended, members)
+    new Forecasts(blended, ensemble)
         .of(
             charts.shown(EndedSeries.current(all, forecast)),
             (series, steps) -> {
@@ -51,7 +51,7 @@ record ForecastJudge(ForecastPreparation forecast) {
   }
 
   private ForecastBlend blend(Map<String, Double> weights, List<Backtest> usual) {
-    List<Double> margins = new Margins(forecast).measured(usual);
+    List<Double> margins = new ConformalIntervals(forecast).measured(usual);
     return new ForecastBlend(weights, margins, new Totals(forecast).measured(usual, margins));
   }
 }

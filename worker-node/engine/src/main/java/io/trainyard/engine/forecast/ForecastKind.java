@@ -96,7 +96,7 @@ public record ForecastKind(ForecastPreparation forecast)
             ? withTimes(forecast.source().idColumns(), "from", "to")
             : new ForecastData(forecast).columns(),
         history.notes());
-    new Forecasts(forecast, Members.of(forecast, inUse))
+    new Forecasts(forecast, ForecastEnsemble.of(forecast, inUse))
         .of(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The forecasts of a model from the ends of series. */
-record Forecasts(ForecastPreparation model, Members members) {
+record Forecasts(ForecastPreparation model, ForecastEnsemble ensemble) {
   private static final int AT_ONCE = 32;
 
   /** Receives the forecast of one series. */
@@ -21,7 +21,7 @@ record Forecasts(ForecastPreparation model, Members members) {
 
   /** Hands on each forecast soon, so that the receiver can stop the rest. */
   void of(List<Series> all, Receiver receiver) throws IOException {
-    Margins margins = new Margins(model);
+    ConformalIntervals margins = new ConformalIntervals(model);
     ForecastBlend blend =
         Objects.requireNonNullElseGet(
             model.blend(), () -> new ForecastBlend(Map.of(), margins.assumed()));
@@ -29,9 +29,9 @@ record Forecasts(ForecastPreparation model, Members members) {
       List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
       List<Series> pasts =
           some.stream().map(one -> one.before(one.end(), model.source(), model.horizon())).toList();
-      List<Map<String, double[]>> forecasts = members.forecast(pasts);
+      List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
       for (int i = 0; i < some.size(); i++) {
-        double[] mean = Members.mean(pasts.get(i), forecasts.get(i), blend.weights());
+        double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());
         receiver.accept(some.get(i), margins.around(mean, pasts.get(i), blend.margins()));
       }
     }

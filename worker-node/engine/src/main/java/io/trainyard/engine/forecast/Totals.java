@@ -44,13 +44,16 @@ record Totals(ForecastPreparation model) {
     return Math.min(
         1,
         independent < MANY
-            ? Student.quantile(independent) * typical
+            ? StudentT.quantile(independent) * typical
             : shares[
-                Math.min(shares.length, (int) Math.ceil(Margins.HOLDS * (shares.length + 1))) - 1]);
+                Math.min(
+                        shares.length,
+                        (int) Math.ceil(ConformalIntervals.HOLDS * (shares.length + 1)))
+                    - 1]);
   }
 
   private double share(Backtest test, List<Double> margins) {
-    double[] widths = new Margins(model).widths(test.past(), margins);
+    double[] widths = new ConformalIntervals(model).widths(test.past(), margins);
     double error = test.judged().mapToDouble(i -> test.mean()[i] - test.actual()[i]).sum();
     return Math.abs(error) / test.judged().mapToDouble(i -> widths[i]).sum();
   }

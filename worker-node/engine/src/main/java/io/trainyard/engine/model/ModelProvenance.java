@@ -12,8 +12,8 @@ import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.Numbers;
-import io.trainyard.engine.targets.TagScale;
-import io.trainyard.engine.targets.Temperature;
+import io.trainyard.engine.targets.PlattScaling;
+import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record ModelProvenance(
     @Nullable Double margin,
     @Nullable Integer networks,
     @Nullable Double temperature,
-    @Nullable List<TagScale> tags) {
+    @Nullable List<PlattScaling> tags) {
   /** More networks than any run trains. */
   public static final int MAX_NETWORKS = 32;
 
@@ -74,7 +74,7 @@ public record ModelProvenance(
     if (networks != null && (networks < 2 || networks > MAX_NETWORKS)) {
       throw new IllegalArgumentException(networks + " networks");
     }
-    if (temperature != null && !Temperature.isPossible(temperature)) {
+    if (temperature != null && !TemperatureScaling.isPossible(temperature)) {
       throw new IllegalArgumentException("a temperature of " + temperature);
     }
     if (labels.size() != classes) {

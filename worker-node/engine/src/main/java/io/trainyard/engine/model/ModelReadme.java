@@ -2,7 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.targets.Temperature;
+import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class ModelReadme {
         .with("several", model.networkCount() > 1)
         .with("trees", model.hyperparameters().trees())
         .with("networks", model.networkCount())
-        .with("minProbability", Temperature.MIN_PROBABILITY)
+        .with("minProbability", TemperatureScaling.MIN_PROBABILITY)
         .withOptional("temperature", model.temperature());
   }
 

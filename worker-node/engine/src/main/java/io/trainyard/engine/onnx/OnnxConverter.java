@@ -12,7 +12,7 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.Temperature;
+import io.trainyard.engine.targets.TemperatureScaling;
 import io.trainyard.engine.trees.OnnxTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,7 +70,8 @@ final class OnnxConverter {
       return answers;
     }
     String positive =
-        graph.add("Max", List.of(answers, graph.floats(List.of(), Temperature.MIN_PROBABILITY)));
+        graph.add(
+            "Max", List.of(answers, graph.floats(List.of(), TemperatureScaling.MIN_PROBABILITY)));
     String sums = graph.add("Log", List.of(positive));
     return graph.add(
         "Softmax",

@@ -6,7 +6,7 @@ import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.TagScale;
+import io.trainyard.engine.targets.PlattScaling;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -20,7 +20,7 @@ public record TagExport(List<String> labels, Calibration calibration) implements
   public void addOutputs(OnnxGraph graph, String answers) {
     String probabilities = calibration.tags() == null ? answers : calibrated(graph, answers);
     String given =
-        graph.add("GreaterOrEqual", List.of(probabilities, each(graph, TagScale::threshold)));
+        graph.add("GreaterOrEqual", List.of(probabilities, each(graph, PlattScaling::threshold)));
     String ones =
         graph.add("Cast", List.of(given), OnnxAttribute.of("to", TensorType.INT64.number()));
     String numbers = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
@@ -31,17 +31,17 @@ public record TagExport(List<String> labels, Calibration calibration) implements
   }
 
   private String calibrated(OnnxGraph graph, String answers) {
-    String least = graph.floats(List.of(), TagScale.MIN_PROBABILITY);
-    String most = graph.floats(List.of(), 1 - TagScale.MIN_PROBABILITY);
+    String least = graph.floats(List.of(), PlattScaling.MIN_PROBABILITY);
+    String most = graph.floats(List.of(), 1 - PlattScaling.MIN_PROBABILITY);
     String has = graph.add("Clip", List.of(answers, least, most));
     String lacks = graph.add("Sub", List.of(graph.floats(List.of(), 1), has));
     String odds = graph.add("Log", List.of(graph.add("Div", List.of(has, lacks))));
-    String sloped = graph.add("Mul", List.of(odds, each(graph, TagScale::slope)));
+    String sloped = graph.add("Mul", List.of(odds, each(graph, PlattScaling::slope)));
     return graph.add(
-        "Sigmoid", List.of(graph.add("Add", List.of(sloped, each(graph, TagScale::offset)))));
+        "Sigmoid", List.of(graph.add("Add", List.of(sloped, each(graph, PlattScaling::offset)))));
   }
 
-  private String each(OnnxGraph graph, Function<TagScale, Float> part) {
+  private String each(OnnxGraph graph, Function<PlattScaling, Float> part) {
     float[] values = new float[labels.size()];
     for (int tag = 0; tag < values.length; tag++) {
       values[tag] = part.apply(calibration.scaleOf(tag));
@@ -56,14 +56,14 @@ public record TagExport(List<String> labels, Calibration calibration) implements
         .with("contained", "the names and thresholds of the tags")
         .with("variables", "tags, probabilities")
         .with("classes", labels.size())
-        .with("least", TagScale.MIN_PROBABILITY)
+        .with("least", PlattScaling.MIN_PROBABILITY)
         .withList("labels", labels.stream().map(Templates::cell))
-        .withList("slopes", texts(TagScale::slope))
-        .withList("offsets", texts(TagScale::offset))
-        .withList("thresholds", texts(TagScale::threshold));
+        .withList("slopes", texts(PlattScaling::slope))
+        .withList("offsets", texts(PlattScaling::offset))
+        .withList("thresholds", texts(PlattScaling::threshold));
   }
 
-  private Stream<String> texts(Function<TagScale, Float> part) {
+  private Stream<String> texts(Function<PlattScaling, Float> part) {
     return IntStream.range(0, labels.size())
         .mapToObj(calibration::scaleOf)
         .map(part)

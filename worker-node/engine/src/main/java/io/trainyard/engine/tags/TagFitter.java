@@ -1,7 +1,7 @@
 package io.trainyard.engine.tags;
 
 import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.TagScale;
+import io.trainyard.engine.targets.PlattScaling;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,12 +26,12 @@ final class TagFitter {
   private TagFitter() {}
 
   /** Takes at least one answer. */
-  static List<TagScale> fit(List<HeldOutAnswer> heldOut) {
+  static List<PlattScaling> fit(List<HeldOutAnswer> heldOut) {
     int tags = heldOut.get(0).answer().length;
     List<HeldOutAnswer> some =
         heldOut.subList(0, Math.min(heldOut.size(), MOST_SHARED_ANSWERS / tags));
-    TagScale shared = platt(some, 0, tags, TagScale.NONE, 1);
-    List<TagScale> scales =
+    PlattScaling shared = platt(some, 0, tags, PlattScaling.NONE, 1);
+    List<PlattScaling> scales =
         IntStream.range(0, tags)
             .mapToObj(tag -> platt(heldOut, tag, tag + 1, shared, SLOPE_PRIOR))
             .toList();
@@ -61,11 +61,11 @@ final class TagFitter {
                 .max()
                 .orElseThrow()
             / 2;
-    double common = half > 0 ? half : TagScale.NONE.threshold();
+    double common = half > 0 ? half : PlattScaling.NONE.threshold();
     return IntStream.range(0, tags)
         .mapToObj(
             tag ->
-                new TagScale(
+                new PlattScaling(
                     scales.get(tag).slope(),
                     scales.get(tag).offset(),
                     threshold(given[tag], found[tag], common)))
@@ -85,11 +85,12 @@ final class TagFitter {
   }
 
   /** Platt's logistic regression on the log odds of some tags, by Newton's method. */
-  private static TagScale platt(
-      List<HeldOutAnswer> heldOut, int from, int to, TagScale prior, double slopePrior) {
+  private static PlattScaling platt(
+      List<HeldOutAnswer> heldOut, int from, int to, PlattScaling prior, double slopePrior) {
     int width = to - from;
     double[] odds = new double[heldOut.size() * width];
-    Arrays.setAll(odds, i -> TagScale.logOdds(heldOut.get(i / width).answer()[from + i % width]));
+    Arrays.setAll(
+        odds, i -> PlattScaling.logOdds(heldOut.get(i / width).answer()[from + i % width]));
     double slope = prior.slope();
     double offset = prior.offset();
     for (int round = 0; round < NEWTON_STEPS; round++) {
@@ -99,7 +100,7 @@ final class TagFitter {
       double mixed = 0;
       double offsets = OFFSET_PRIOR;
       for (int i = 0; i < odds.length; i++) {
-        double p = TagScale.probability(slope * odds[i] + offset);
+        double p = PlattScaling.probability(slope * odds[i] + offset);
         double error = p - heldOut.get(i / width).label()[from + i % width];
         bySlope += error * odds[i];
         byOffset += error;
@@ -115,6 +116,6 @@ final class TagFitter {
       slope -= slopeStep / Math.max(1, length);
       offset -= offsetStep / Math.max(1, length);
     }
-    return new TagScale((float) slope, (float) offset, prior.threshold());
+    return new PlattScaling((float) slope, (float) offset, prior.threshold());
   }
 }

@@ -67,7 +67,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
           .sum();
     }
 
-    double surestUnlabelled() {
+    double confidenceInUnlabelled() {
       return given.stream()
           .filter(tag -> !actual.get(tag))
           .mapToDouble(tag -> probabilities[tag])
@@ -161,7 +161,8 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     return largestFirst(
-        own(answers).filter(one -> one.surestUnlabelled() >= DOUBTFUL), OfTags::surestUnlabelled);
+        own(answers).filter(one -> one.confidenceInUnlabelled() >= DOUBTFUL),
+        OfTags::confidenceInUnlabelled);
   }
 
   @Override
@@ -196,13 +197,13 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
     long[] items = new long[names.size()];
     long[] correct = new long[names.size()];
     long[] given = new long[names.size()];
-    double[] sureness = new double[names.size()];
+    double[] confidence = new double[names.size()];
     for (OfTags one : own(answers).toList()) {
       one.actual().stream().forEach(tag -> items[tag]++);
       for (int tag : one.given().stream().toArray()) {
         given[tag]++;
         correct[tag] += one.actual().get(tag) ? 1 : 0;
-        sureness[tag] += one.probabilities()[tag];
+        confidence[tag] += one.probabilities()[tag];
       }
     }
     return IntStream.range(0, names.size())
@@ -211,7 +212,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
                 ClassFigures.of(new ClassAccuracy(names.get(i), items[i], correct[i], given[i]))
                     .ofTag(
                         Double.parseDouble(Float.toString(calibration.scaleOf(i).threshold())),
-                        given[i] == 0 ? null : sureness[i] / given[i]))
+                        given[i] == 0 ? null : confidence[i] / given[i]))
         .toList();
   }
 

@@ -12,8 +12,8 @@ import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.Position;
-import io.trainyard.engine.targets.TagScale;
 import io.trainyard.engine.targets.Target;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,7 +83,7 @@ public record Tags(int outputs) implements Target {
   @Override
   public void activate(float[] sums, int from) {
     for (int i = from; i < from + outputs; i++) {
-      sums[i] = (float) TagScale.probability(sums[i]);
+      sums[i] = (float) PlattScaling.probability(sums[i]);
     }
   }
 

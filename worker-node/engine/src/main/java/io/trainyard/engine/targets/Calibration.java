@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a model stores so that its answers say how sure they are.
  *
- * @param temperature see {@link Temperature}; null unless the answers are those of classes
+ * @param temperature see {@link TemperatureScaling}; null unless the answers are those of classes
  * @param margin see {@link EvaluationResult#margin()}; null if they have no range
  * @param tags one for each tag; null for other labels
  */
 public record Calibration(
-    @Nullable Double temperature, @Nullable Double margin, @Nullable List<TagScale> tags) {
+    @Nullable Double temperature, @Nullable Double margin, @Nullable List<PlattScaling> tags) {
 
   public static final Calibration NONE = new Calibration(null, null, null);
 
   /** Turns the mean answer of the networks into that of the model. */
   public float[] apply(float[] answer) {
     if (tags == null) {
-      return temperature == null ? answer : Temperature.apply(answer, temperature);
+      return temperature == null ? answer : TemperatureScaling.apply(answer, temperature);
     }
     float[] probabilities = new float[answer.length];
     for (int tag = 0; tag < answer.length; tag++) {
@@ -27,7 +27,7 @@ public record Calibration(
     return probabilities;
   }
 
-  public TagScale scaleOf(int tag) {
-    return tags == null ? TagScale.NONE : tags.get(tag);
+  public PlattScaling scaleOf(int tag) {
+    return tags == null ? PlattScaling.NONE : tags.get(tag);
   }
 }

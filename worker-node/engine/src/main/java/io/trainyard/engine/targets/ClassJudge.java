@@ -38,7 +38,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   /** A label is only doubtful if another class is so many times as probable. */
   private static final double DOUBTFUL_ODDS = 2;
 
-  private static final Comparator<OfClass> SUREST_FIRST =
+  private static final Comparator<OfClass> MOST_CONFIDENT_FIRST =
       Comparator.comparingDouble((OfClass answer) -> answer.ofActual() - answer.ofPredicted())
           .thenComparing(JudgedAnswer::position, Position.IN_ORDER);
 
@@ -105,7 +105,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     double guessed = estimate(heldOut, heldOut.size()).baseline();
-    double sure = ClassOverlap.sureFrom(own(heldOut), 1 - guessed);
+    double sure = ClassOverlap.confidentFrom(own(heldOut), 1 - guessed);
     return wrong(answers)
         .filter(one -> one.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * one.ofActual()))
         .map(JudgedAnswer.class::cast);
@@ -170,7 +170,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
     }
     Map<Integer, List<OfClass>> cells =
         own(answers).stream()
-            .sorted(SUREST_FIRST)
+            .sorted(MOST_CONFIDENT_FIRST)
             .collect(
                 groupingBy(
                     one -> one.actual() * names.size() + one.predicted(), TreeMap::new, toList()));
@@ -190,7 +190,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
 
   @Override
   public @Nullable ThresholdCurve curve(List<JudgedAnswer> answers) {
-    return Thresholds.curve(own(answers), names);
+    return RocAnalysis.curve(own(answers), names);
   }
 
   private ClassFindings findings(List<JudgedAnswer> answers) {
@@ -198,7 +198,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   }
 
   private static Stream<OfClass> wrong(List<JudgedAnswer> answers) {
-    return own(answers).stream().filter(answer -> answer.error() > 0).sorted(SUREST_FIRST);
+    return own(answers).stream().filter(answer -> answer.error() > 0).sorted(MOST_CONFIDENT_FIRST);
   }
 
   private static List<OfClass> own(List<JudgedAnswer> answers) {

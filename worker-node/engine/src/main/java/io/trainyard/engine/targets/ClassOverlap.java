@@ -26,7 +26,7 @@ final class ClassOverlap {
    * The probability from which an answer speaks against its label. Infinite if the outcome is
    * uncertain: then even sure answers are often wrong about right labels.
    */
-  static double sureFrom(List<OfClass> heldOut, double errorOfGuessing) {
+  static double confidentFrom(List<OfClass> heldOut, double errorOfGuessing) {
     List<OfClass> unsureFirst =
         heldOut.stream().sorted(Comparator.comparingDouble(OfClass::ofPredicted)).toList();
     int count = heldOut.size();

@@ -39,7 +39,7 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
     if (all.classes().size() > 2) {
       return all.followsTheLabels() ? asItIs : null;
     }
-    Thresholds thresholds = new Thresholds(all.answers());
+    RocAnalysis thresholds = new RocAnalysis(all.answers());
     if (!ranksWell(thresholds.rocArea())) {
       return null;
     }

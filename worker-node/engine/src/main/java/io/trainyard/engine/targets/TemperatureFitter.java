@@ -4,8 +4,8 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * Finds the {@link Temperature} with which answers are on average as sure as they are right. Unlike
- * the least cross-entropy, this does not depend on how sure a few mistakes were.
+ * Finds the {@link TemperatureScaling} with which answers are on average as sure as they are right.
+ * Unlike the least cross-entropy, this does not depend on how sure a few mistakes were.
  */
 final class TemperatureFitter {
 
@@ -31,16 +31,16 @@ final class TemperatureFitter {
    * the temperature that makes it as sure as they are with theirs.
    */
   static double forMean(double ofOne, EnsembleAnswers answers) {
-    return reaching(sureness(answers.single(), ofOne), answers.means());
+    return reaching(confidence(answers.single(), ofOne), answers.means());
   }
 
-  /** Sureness falls as the temperature rises. */
+  /** Confidence falls as the temperature rises. */
   private static double reaching(double wanted, List<float[]> answers) {
-    double low = Temperature.LOWEST;
-    double high = Temperature.HIGHEST;
+    double low = TemperatureScaling.LOWEST;
+    double high = TemperatureScaling.HIGHEST;
     for (int i = 0; i < HALVINGS; i++) {
       double middle = Math.sqrt(low * high);
-      if (sureness(answers, middle) >= wanted) {
+      if (confidence(answers, middle) >= wanted) {
         low = middle;
       } else {
         high = middle;
@@ -50,13 +50,13 @@ final class TemperatureFitter {
   }
 
   /** The mean probability of the best class, of evenly drawn answers if there are very many. */
-  private static double sureness(List<float[]> answers, double temperature) {
+  private static double confidence(List<float[]> answers, double temperature) {
     int count =
         Math.min(answers.size(), Math.max(MIN_ANSWERS, MAX_NUMBERS / answers.get(0).length));
     double sum = 0;
     for (long i = 0; i < count; i++) {
       float[] answer =
-          Temperature.apply(answers.get((int) (i * answers.size() / count)), temperature);
+          TemperatureScaling.apply(answers.get((int) (i * answers.size() / count)), temperature);
       sum += answer[Vectors.argMax(answer)];
     }
     return sum / count;

@@ -13,17 +13,17 @@ final class DivergenceWatch implements AutoCloseable {
   private final TrainingJob job;
   private final Network network;
   private final TrainingTally tally;
-  private final ValidationHistory validations;
+  private final EarlyStoppingMonitor earlyStopping;
   private final ExplosionDetector explosion;
   private final FallbackNetwork fallback;
 
   DivergenceWatch(
-      TrainingJob job, Network network, TrainingTally tally, ValidationHistory validations) {
+      TrainingJob job, Network network, TrainingTally tally, EarlyStoppingMonitor earlyStopping) {
     TrainingProgress from = job.startProgress();
     this.job = job;
     this.network = network;
     this.tally = tally;
-    this.validations = validations;
+    this.earlyStopping = earlyStopping;
     this.explosion =
         new ExplosionDetector(job.layout().target().guessingLoss(), from.lastLoss(), from.epoch());
     this.fallback = new FallbackNetwork(network, explosion);
@@ -56,7 +56,8 @@ final class DivergenceWatch implements AutoCloseable {
       return diverged(tally.iteration(), Double.NaN);
     }
     boolean lastChance =
-        tally.epochsDone() + 1 >= tally.hyperparameters().epochs() && validations.kept().isEmpty();
+        tally.epochsDone() + 1 >= tally.hyperparameters().epochs()
+            && earlyStopping.kept().isEmpty();
     return checkCurve(lastChance);
   }
 
@@ -82,12 +83,12 @@ final class DivergenceWatch implements AutoCloseable {
 
   /** Called at the start and after each epoch, with the validation of the network if it has one. */
   void updateFallback(Optional<EvaluationResult> result) {
-    FloatArray best = validations.bestParameters();
+    FloatArray best = earlyStopping.bestParameters();
     if (best == null || fallback.hasRoomForMoments()) {
       fallback.offer(tally.iteration(), result);
     }
     if (best != null) {
-      BestEpoch epoch = validations.best().orElseThrow();
+      BestEpoch epoch = earlyStopping.best().orElseThrow();
       long since = (tally.epochsDone() - epoch.epoch()) * job.iterationsPerEpoch();
       fallback.borrow(tally.iteration() - tally.epoch().iterations() - since, epoch, best);
     }
@@ -105,8 +106,8 @@ final class DivergenceWatch implements AutoCloseable {
 
   /** Early stopping then ends a finite explosion, and the run still succeeds with a good model. */
   private boolean endsWithBestAnyway() {
-    return validations.lastImprovement() != null
-        && validations
+    return earlyStopping.lastImprovement() != null
+        && earlyStopping
             .kept()
             .filter(best -> !explosion.isFarAboveGuessing(best.loss()))
             .isPresent();

@@ -52,7 +52,7 @@ public final class Trainer {
 
   /**
    * Trains the folds of a job together with other workers, who do not change the result. Steering
-   * takes effect after the current stretch, and a stopped training is where the last one ended.
+   * takes effect after the current segment, and a stopped training is where the last one ended.
    */
   public TrainingOutcome trainFolds(
       TrainingJob job,

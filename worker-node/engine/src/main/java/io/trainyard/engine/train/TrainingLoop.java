@@ -10,8 +10,8 @@ import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.folds.HeldOutSample;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLearner;
 import io.trainyard.engine.train.parallel.RoundLength;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import io.trainyard.engine.train.parallel.WorkerShareLearner;
@@ -32,12 +32,12 @@ public final class TrainingLoop implements RunningTraining {
   private final TrainingTally tally;
   private final LearningRateSchedule schedule;
   private final WorkerShareLearner learner;
-  private final RoundLearner rounds;
+  private final LocalSgdLearner rounds;
   private final SplitEvaluator splitEvaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final double previousSeconds;
-  private final ValidationHistory validations;
+  private final EarlyStoppingMonitor earlyStopping;
   private final WorkerCounts workers;
   private final DivergenceWatch divergence;
 
@@ -64,14 +64,14 @@ public final class TrainingLoop implements RunningTraining {
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
     this.learner = new WorkerShareLearner(network, job.training(), job.hyperparameters(), timer);
-    this.rounds = new RoundLearner(network, learner, helpers, timer, ticker);
+    this.rounds = new LocalSgdLearner(network, learner, helpers, timer, ticker);
     this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.previousSeconds = from.seconds();
-    this.validations = new ValidationHistory(job, network);
-    this.tally = new TrainingTally(job, validations, curve, listener, steering);
+    this.earlyStopping = new EarlyStoppingMonitor(job, network);
+    this.tally = new TrainingTally(job, earlyStopping, curve, listener, steering);
     this.workers = new WorkerCounts(helpers, from.workers());
-    this.divergence = new DivergenceWatch(job, network, tally, validations);
+    this.divergence = new DivergenceWatch(job, network, tally, earlyStopping);
   }
 
   private void restore(NetworkState state) {
@@ -91,7 +91,7 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingSnapshot copyState() {
-    return new TrainingSnapshot(network.state(), progress(), validations.bestParameters());
+    return new TrainingSnapshot(network.state(), progress(), earlyStopping.bestParameters());
   }
 
   @Override
@@ -155,9 +155,9 @@ public final class TrainingLoop implements RunningTraining {
       }
     }
     tally.reportIfStoppedEarly(job.layout().target().metric());
-    FloatArray best = validations.bestParameters();
+    FloatArray best = earlyStopping.bestParameters();
     boolean isLast =
-        validations.kept().filter(epoch -> epoch.epoch() < tally.epochsDone()).isEmpty();
+        earlyStopping.kept().filter(epoch -> epoch.epoch() < tally.epochsDone()).isEmpty();
     return best == null || isLast ? test() : testInsteadOfLast(best);
   }
 
@@ -204,7 +204,7 @@ public final class TrainingLoop implements RunningTraining {
         end.iteration(),
         end.lastLoss(),
         end.validation(),
-        validations.kept(),
+        earlyStopping.kept(),
         test.get(),
         end.itemsPerSecond(),
         hyperparameters(),

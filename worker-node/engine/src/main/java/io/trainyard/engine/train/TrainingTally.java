@@ -33,7 +33,7 @@ public final class TrainingTally {
 
   private final TrainingListener listener;
   private final HyperparameterUpdates updates;
-  private final ValidationHistory validations;
+  private final EarlyStoppingMonitor earlyStopping;
   private final LossCurve curve;
   private int epochsDone;
   private long iteration;
@@ -45,7 +45,7 @@ public final class TrainingTally {
 
   public TrainingTally(
       TrainingJob job,
-      ValidationHistory validations,
+      EarlyStoppingMonitor earlyStopping,
       LossCurve curve,
       TrainingListener listener,
       SteeringSource steering) {
@@ -54,7 +54,7 @@ public final class TrainingTally {
     this.updates =
         new HyperparameterUpdates(
             job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
-    this.validations = validations;
+    this.earlyStopping = earlyStopping;
     this.curve = curve;
     this.epochsDone = from.epochsDone();
     this.iteration = from.iteration();
@@ -76,10 +76,10 @@ public final class TrainingTally {
         items,
         seconds,
         validation,
-        validations.best(),
+        earlyStopping.best(),
         updates.applied(),
         workers,
-        validations.lastImprovement(),
+        earlyStopping.lastImprovement(),
         null);
   }
 
@@ -116,7 +116,7 @@ public final class TrainingTally {
   /** Applies a change of the number of epochs first. */
   public boolean hasNextEpoch() {
     var unused = applySteering(BETWEEN_EPOCHS);
-    return epochsDone < hyperparameters().epochs() && !validations.isPatienceUsedUp(epochsDone);
+    return epochsDone < hyperparameters().epochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
   }
 
   /** Applies the steering that is due before the next iteration, and returns it. */
@@ -182,11 +182,11 @@ public final class TrainingTally {
     lastLoss = epoch.meanLoss();
     epoch = EpochProgress.NONE;
     validation = result;
-    result.ifPresent(now -> validations.add(epochsDone, now));
+    result.ifPresent(now -> earlyStopping.add(epochsDone, now));
     listener.epochDone(
         new EpochReport(
             epochsDone,
-            validations.isPatienceUsedUp(epochsDone) ? epochsDone : hyperparameters().epochs(),
+            earlyStopping.isPatienceUsedUp(epochsDone) ? epochsDone : hyperparameters().epochs(),
             iteration,
             lastLoss,
             validation,
@@ -198,7 +198,7 @@ public final class TrainingTally {
   public void reportIfStoppedEarly(ScoreMetric metric) {
     int planned = hyperparameters().epochs();
     if (epochsDone < planned) {
-      int improvement = Objects.requireNonNull(validations.lastImprovement());
+      int improvement = Objects.requireNonNull(earlyStopping.lastImprovement());
       listener.stoppedEarly(
           new EarlyStopReport(epochsDone, planned, iteration, improvement, metric));
     }

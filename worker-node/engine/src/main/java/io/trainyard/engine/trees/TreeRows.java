@@ -32,7 +32,7 @@ final class TreeRows {
   private final int rows;
   private final float[] cells;
   private final float[] wanted;
-  private final List<CategoryMeans> means = new ArrayList<>();
+  private final List<TargetEncoding> means = new ArrayList<>();
   private final float[][] sorted;
   private int filled;
 
@@ -118,8 +118,8 @@ final class TreeRows {
   private void addMeans(InputSurvey.Category category, InputSurvey survey) {
     int[] values = survey.valuesOf(category, rows);
     for (int number = 0; number < meansOfCategory(); number++) {
-      CategoryMeans mean =
-          new CategoryMeans(
+      TargetEncoding mean =
+          new TargetEncoding(
               category.first(), category.end() - category.first(), values, averaged(number));
       for (int row = 0; row < rows; row++) {
         cells[row * width + plain.length + means.size()] = mean.ofRow(row);
@@ -145,7 +145,7 @@ final class TreeRows {
     return wanted;
   }
 
-  List<CategoryMeans> means() {
+  List<TargetEncoding> means() {
     return means;
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * <ol>
  *   <li>their weight in the model, 1 if the sums go through a softmax, and the number of means;
  *   <li>for each mean: its first input, the number of its inputs, and a factor for each. The sums
- *       of these products are further inputs after those of the item, see {@link CategoryMeans};
+ *       of these products are further inputs after those of the item, see {@link TargetEncoding};
  *   <li>for each tree: its length and its nodes. A branch has an input, a threshold, and the
  *       distance to the node for inputs from the threshold on; the node for lower ones follows it.
  *       A leaf has -1 and a number for each output.

@@ -11,7 +11,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -56,7 +56,7 @@ record AssessedTraining(
         job.hyperparameters().trees() ? LocalTrees.addTo(networks, job) : networks;
     long trained = cpuTime() - start;
     TrainedModel model =
-        Safeguards.addTo(
+        ModelCalibrator.addTo(
             new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
             job,
             finished.heldOut(),

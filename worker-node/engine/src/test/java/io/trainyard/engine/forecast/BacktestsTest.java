@@ -79,7 +79,7 @@ class BacktestsTest {
     members.put("network", new NetworkForecaster(model, BacktestsTest::network));
     members.put("smoothing", new ExponentialSmoothing(STEP, HORIZON));
     members.put("theta", new Theta(STEP, HORIZON));
-    return new Backtests(model, new Members(model, members), () -> {}).run(all);
+    return new Backtests(model, new ForecastEnsemble(model, members), () -> {}).run(all);
   }
 
   @Test
@@ -103,18 +103,18 @@ class BacktestsTest {
   @Test
   void aPretrainedMemberStartsWithHalfTheWeight() {
     Forecaster any = new Theta(STEP, HORIZON);
-    Members members =
-        new Members(
+    ForecastEnsemble members =
+        new ForecastEnsemble(
             model(shops(1, DAYS)),
             Map.of("network", any, "smoothing", any, "theta", any, "chronos-2", any));
 
-    assertThat(MemberWeights.of(members, List.of(), CUTOFF)).containsEntry("chronos-2", 0.5);
+    assertThat(EnsembleWeights.of(members, List.of(), CUTOFF)).containsEntry("chronos-2", 0.5);
   }
 
   @Test
   void rangesWidenAndHoldNineTimesInTenForOtherSeries() {
     List<Series> all = shops(40, DAYS);
-    Margins margins = new Margins(model(all));
+    ConformalIntervals margins = new ConformalIntervals(model(all));
     List<Double> measured = margins.measured(backtests(all.subList(0, 20)));
 
     double held =

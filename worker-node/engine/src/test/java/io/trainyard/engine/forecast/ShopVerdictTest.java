@@ -82,7 +82,8 @@ class ShopVerdictTest {
 
   private static List<Backtest> backtests(
       ForecastPreparation model, List<Series> all, Forecaster member) {
-    return new Backtests(model, new Members(model, Map.of("only", member)), () -> {}).run(all);
+    return new Backtests(model, new ForecastEnsemble(model, Map.of("only", member)), () -> {})
+        .run(all);
   }
 
   private static BacktestVerdict verdict(
@@ -156,7 +157,7 @@ class ShopVerdictTest {
   void aSteadyLeadOfATenthIsClearAlthoughTheIntervalIncludesTheBaseline() {
     Forecaster calmer =
         pasts ->
-            new LastSeason(7, HORIZON)
+            new SeasonalNaive(7, HORIZON)
                 .forecast(pasts).stream()
                     .map(
                         repeated ->
@@ -200,7 +201,7 @@ class ShopVerdictTest {
   /** For a forecast that is its own baseline. */
   private static String advice(Series series) {
     BacktestVerdict verdict =
-        verdict(ReadingOptions.Combine.SUM, new LastSeason(7, HORIZON), series);
+        verdict(ReadingOptions.Combine.SUM, new SeasonalNaive(7, HORIZON), series);
     List<Finding> findings =
         new ForecastFindings(verdict.model(), List.of(series), verdict).of(null);
     assertThat(findings).hasSize(2).allMatch(one -> one.remedy().command("run").isEmpty());
@@ -213,7 +214,7 @@ class ShopVerdictTest {
         IntStream.range(0, 36).mapToObj(i -> noisy("s" + i, 200, 100 + i, 10)).toList();
     ForecastPreparation model = model(all, ReadingOptions.Combine.SUM);
     List<Backtest> measuring = backtests(model, all.subList(0, 18), LEVEL);
-    List<Double> margins = new Margins(model).measured(measuring);
+    List<Double> margins = new ConformalIntervals(model).measured(measuring);
     double share = new Totals(model).measured(measuring, margins);
     Totals totals = new Totals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
 
@@ -221,7 +222,9 @@ class ShopVerdictTest {
     for (Backtest test : backtests(model, all.subList(18, 36), LEVEL)) {
       PredictedNumber total =
           totals
-              .of(test.past(), new Margins(model).around(test.mean(), test.past(), margins))
+              .of(
+                  test.past(),
+                  new ConformalIntervals(model).around(test.mean(), test.past(), margins))
               .number();
       double actual = Arrays.stream(test.actual()).sum();
       held.add(total.low() <= actual && actual <= total.high());
@@ -236,7 +239,8 @@ class ShopVerdictTest {
   void closedDaysAreZeroWithoutARange() {
     Series open = noisy("a", 301, 100, 10);
     Series past = series("a", 301, day -> day % 7 == 3 ? Double.NaN : open.valueAt(day));
-    Margins margins = new Margins(model(List.of(past), ReadingOptions.Combine.SUM));
+    ConformalIntervals margins =
+        new ConformalIntervals(model(List.of(past), ReadingOptions.Combine.SUM));
 
     List<PredictedNumber> steps =
         margins.around(LEVEL.forecast(List.of(past)).get(0), past, margins.assumed());
@@ -270,12 +274,12 @@ class ShopVerdictTest {
 
   private static Optional<Shock> shock(Series series) {
     BacktestVerdict verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
-    return Shock.among(new Margins(verdict.model()).byOrigin(verdict.backtests()));
+    return Shock.among(new ConformalIntervals(verdict.model()).byOrigin(verdict.backtests()));
   }
 
   private static double firstWidth(Series series, Shock shock) {
     BacktestVerdict verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
-    Margins margins = new Margins(verdict.model());
+    ConformalIntervals margins = new ConformalIntervals(verdict.model());
     return margins.widths(series, margins.measured(shock.removedFrom(verdict.backtests())))[0];
   }
 

@@ -18,7 +18,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -94,7 +94,7 @@ class NumberModelTest {
               }
             });
     model =
-        Safeguards.addTo(
+        ModelCalibrator.addTo(
             new TrainedModel(finished.network(), submitted), job, finished.heldOut(), () -> {});
   }
 

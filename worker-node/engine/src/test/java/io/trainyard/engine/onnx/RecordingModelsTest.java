@@ -15,7 +15,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -106,24 +106,24 @@ class RecordingModelsTest {
       network.learn(batch);
     }
     SplitData others =
-        SafeguardedModel.split(layout.itemShape(), inputs(provenance, recordings(40, 20, 80)));
+        CalibratedModel.split(layout.itemShape(), inputs(provenance, recordings(40, 20, 80)));
     TrainingJob job =
         TrainingJob.of(
-            layout, settings, SafeguardedModel.split(layout.itemShape(), items), others, others);
-    return Safeguards.addTo(new TrainedModel(network, provenance), job, List.of(), () -> {});
+            layout, settings, CalibratedModel.split(layout.itemShape(), items), others, others);
+    return ModelCalibrator.addTo(new TrainedModel(network, provenance), job, List.of(), () -> {});
   }
 
-  private SafeguardedModel stored(ModelType type) throws IOException {
+  private CalibratedModel stored(ModelType type) throws IOException {
     Path file = folder.resolve("model.zip");
     TestModels.write(model(type), file);
-    return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
+    return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
   @ParameterizedTest
   @CsvSource({"MLP, 80", "MLP, 131", "LSTM, 80", "LSTM, 57"})
   void theModelAndItsGraphClassifyNewRecordingsOfAnyLength(ModelType type, int steps)
       throws Exception {
-    SafeguardedModel stored = stored(type);
+    CalibratedModel stored = stored(type);
     List<double[][]> recordings = recordings(100, 12, steps);
     List<float[]> inputs = inputs(stored.model().provenance(), recordings);
 
@@ -138,7 +138,7 @@ class RecordingModelsTest {
   @ParameterizedTest
   @EnumSource(names = {"MLP", "LSTM"})
   void marksNoiseAFlatLineAndAnotherUnit(ModelType type) throws Exception {
-    SafeguardedModel stored = stored(type);
+    CalibratedModel stored = stored(type);
     double[][] noise = recording(1, 80);
     noise[1] = new Random(1).doubles(80, -1, 1).toArray();
     double[][] flat = recording(2, 80);

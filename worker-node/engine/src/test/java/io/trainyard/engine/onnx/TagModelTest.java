@@ -25,7 +25,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ValidationCurve;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
@@ -79,7 +79,7 @@ class TagModelTest {
           new Trainer(System::nanoTime)
               .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
   private final TrainedModel model =
-      Safeguards.addTo(
+      ModelCalibrator.addTo(
           new TrainedModel(finished.networks(), submitted), job, finished.heldOut(), () -> {});
 
   TagModelTest() throws IOException {}

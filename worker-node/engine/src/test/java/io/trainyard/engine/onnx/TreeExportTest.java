@@ -11,7 +11,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.table.predict.PredictionRowPreparer;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -61,7 +61,7 @@ class TreeExportTest {
   void train() throws IOException {
     ItemShape shape = ItemShape.of(TABLE.itemSize());
     SplitData rows =
-        SafeguardedModel.split(
+        CalibratedModel.split(
             shape,
             IntStream.range(0, 80)
                 .mapToObj(i -> row(SHOPS[i % 7 == 0 ? i / 7 % 6 : i % 6], 2 * (i % 2 + i % 3)))
@@ -74,7 +74,7 @@ class TreeExportTest {
             .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     TrainingOutcome.Finished all = LocalTrees.addTo((TrainingOutcome.Finished) networks, job);
     TrainedModel trained = new TrainedModel(all.networks(), provenance).withTrees(all.trees());
-    model = Safeguards.addTo(trained, job, all.heldOut(), () -> {});
+    model = ModelCalibrator.addTo(trained, job, all.heldOut(), () -> {});
     TestModels.write(model, file());
   }
 
@@ -99,7 +99,7 @@ class TreeExportTest {
 
     assertThat(ModelFile.readToServe(file()).predictNumbers(rows))
         .isDeepEqualTo(model.predictNumbers(rows));
-    new SafeguardedModel(ModelFile.readForPrediction(file()), ModelFile.readParameters(file()))
+    new CalibratedModel(ModelFile.readForPrediction(file()), ModelFile.readParameters(file()))
         .assertGraphAgrees(
             null,
             rows,

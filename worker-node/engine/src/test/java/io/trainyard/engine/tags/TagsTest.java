@@ -15,8 +15,8 @@ import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.Position;
-import io.trainyard.engine.targets.TagScale;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -106,12 +106,12 @@ class TagsTest {
             .mapToObj(
                 item -> {
                   double odds = 1.5 * random.nextGaussian();
-                  int red = random.nextDouble() < TagScale.probability(odds) ? 1 : 0;
+                  int red = random.nextDouble() < PlattScaling.probability(odds) ? 1 : 0;
                   return held(
                       Split.TRAINING,
                       red,
                       item == 0 ? 1 : 0,
-                      (float) TagScale.probability(2 * odds),
+                      (float) PlattScaling.probability(2 * odds),
                       0);
                 })
             .toList();
@@ -128,7 +128,8 @@ class TagsTest {
   void testItemsChooseNoThresholdButAreScoredWithIt() {
     HeldOutAnswer validation = held(Split.VALIDATION, 1, 0, 0.9f, 0.1f);
     List<HeldOutAnswer> all = List.of(validation, held(Split.TEST, 1, 1, 0.3f, 0.3f));
-    Calibration low = new Calibration(null, null, List.of(new TagScale(1, 0, 0.2f), TagScale.NONE));
+    Calibration low =
+        new Calibration(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
 
     assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
     assertThat(TWO.testScore(TWO.evaluate(all), all, low).value()).isEqualTo(2 / 3.0);

@@ -75,7 +75,7 @@ class RareClassesTest {
                         1 - one.ofActual()))
             .toList();
 
-    assertThat(new Thresholds(swapped).proposed()).isEqualTo(new Thresholds(answers).proposed());
+    assertThat(new RocAnalysis(swapped).proposed()).isEqualTo(new RocAnalysis(answers).proposed());
   }
 
   @Test

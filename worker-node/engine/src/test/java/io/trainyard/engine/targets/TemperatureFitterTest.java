@@ -23,7 +23,7 @@ class TemperatureFitterTest {
     double draw = random.nextDouble();
     int label = draw < truth[0] ? 0 : draw < truth[0] + truth[1] ? 1 : 2;
     return new HeldOutAnswer(
-        Split.TEST, 0, new double[] {label}, Temperature.apply(truth, distortion));
+        Split.TEST, 0, new double[] {label}, TemperatureScaling.apply(truth, distortion));
   }
 
   @ParameterizedTest
@@ -43,7 +43,7 @@ class TemperatureFitterTest {
         TemperatureFitter.fit(
             Collections.nCopies(18, new HeldOutAnswer(Split.TEST, 0, new double[] {0}, answer)));
 
-    assertThat(Temperature.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
+    assertThat(TemperatureScaling.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
   }
 
   @Test
@@ -55,7 +55,7 @@ class TemperatureFitterTest {
     double fitted = TemperatureFitter.forMean(1, answers);
 
     assertThat(answers.means().get(0)[0]).isCloseTo(0.7f, within(1e-6f));
-    assertThat(Temperature.apply(answers.means().get(0), fitted)[0])
+    assertThat(TemperatureScaling.apply(answers.means().get(0), fitted)[0])
         .isCloseTo(0.9f, within(0.005f));
   }
 
@@ -65,6 +65,6 @@ class TemperatureFitterTest {
         TemperatureFitter.fit(
             List.of(new HeldOutAnswer(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
-    assertThat(fitted).isBetween(0.99 * Temperature.HIGHEST, Temperature.HIGHEST);
+    assertThat(fitted).isBetween(0.99 * TemperatureScaling.HIGHEST, TemperatureScaling.HIGHEST);
   }
 }

@@ -63,8 +63,8 @@ class TreesTest {
     // The mean of all rows stays.
     changed[0] += 8;
     changed[1] -= 8;
-    CategoryMeans before = new CategoryMeans(0, 4, values, labels);
-    CategoryMeans after = new CategoryMeans(0, 4, values, changed);
+    TargetEncoding before = new TargetEncoding(0, 4, values, labels);
+    TargetEncoding after = new TargetEncoding(0, 4, values, changed);
 
     assertThat(after.ofRow(0)).isEqualTo(before.ofRow(0)).isNotZero();
     assertThat(after.numbers()[2]).isGreaterThan(before.numbers()[2]);
@@ -75,6 +75,6 @@ class TreesTest {
     int[] values = IntStream.range(0, 40).map(row -> row % 4).toArray();
     double[] labels = Arrays.stream(values).asDoubleStream().toArray();
 
-    assertThat(new CategoryMeans(0, 4, values, labels).numbers()[2]).isBetween(-1.5f, -1.45f);
+    assertThat(new TargetEncoding(0, 4, values, labels).numbers()[2]).isBetween(-1.5f, -1.45f);
   }
 }

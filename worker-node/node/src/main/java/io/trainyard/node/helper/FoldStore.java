@@ -29,7 +29,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   /** A state without its arrays. */
   record Shape(FoldProgress progress, List<Integer> lengths) {}
 
-  record JobHead(int fold, FoldJob.Stretch stretch, @Nullable Shape start) {}
+  record JobHead(int fold, FoldJob.Segment stretch, @Nullable Shape start) {}
 
   record ResultHead(FoldResult.Report report, @Nullable Shape end) {}
 
@@ -40,7 +40,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
 
   void putJob(FoldJob job) {
     String key = nameOf(job) + START;
-    exchange.put(key, Json.bytes(new JobHead(job.fold(), job.stretch(), put(key, job.start()))));
+    exchange.put(key, Json.bytes(new JobHead(job.fold(), job.segment(), put(key, job.start()))));
   }
 
   /** Empty if it has expired, or Redis has evicted a part of it. */

@@ -67,7 +67,7 @@ class FoldStoreTest {
 
   @Test
   void aResultIsMissingIfAnyPartIsEvicted() throws IOException {
-    FoldJob job = new FoldJob(0, new FoldJob.Stretch(0, 4, 3, 0.01), null);
+    FoldJob job = new FoldJob(0, new FoldJob.Segment(0, 4, 3, 0.01), null);
     String name = store.nameOf(job);
     store.putResult(
         name, learner(training(8)).learn(List.of(job), () -> false).orElseThrow().get(0));

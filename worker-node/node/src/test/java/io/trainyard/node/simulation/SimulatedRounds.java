@@ -5,8 +5,8 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLearner;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ final class SimulatedRounds {
 
   private final VirtualNetwork network = new VirtualNetwork();
   private final HelperWorkers helpers;
-  private final RoundLearner learner;
+  private final LocalSgdLearner learner;
 
   /**
    * @param compute lets the time for an iteration of a round pass
@@ -32,7 +32,7 @@ final class SimulatedRounds {
   SimulatedRounds(HelperWorkers helpers, Consumer<Round> compute, LongSupplier nanoTime) {
     this.helpers = helpers;
     this.learner =
-        new RoundLearner(
+        new LocalSgdLearner(
             network,
             new VirtualShareLearner(network, compute),
             helpers,

@@ -64,7 +64,7 @@ final class SmoothingModel {
     if (trended) {
       start[3] = 1;
     }
-    Simplex.Point best = Simplex.minimum(at -> run(at, new double[0]), start);
+    NelderMead.Point best = NelderMead.minimum(at -> run(at, new double[0]), start);
     double[] next = new double[horizon];
     run(best.at(), next);
     // The first trend and effects and the variance are estimated, too.

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that remain if a fold diverges: those of all folds after the stretch with the best
- * validation score, or the latest ones while no stretch has a score. Not thread-safe.
+ * The parameters that remain if a fold diverges: those of all folds after the segment with the best
+ * validation score, or the latest ones while no segment has a score. Not thread-safe.
  */
 final class FallbackFolds {
   private final double guessingLoss;

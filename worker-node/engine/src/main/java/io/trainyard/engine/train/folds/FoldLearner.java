@@ -132,9 +132,9 @@ public final class FoldLearner {
   }
 
   private Optional<FoldResult> learn(FoldJob job, BooleanSupplier stopped) throws IOException {
-    FoldJob.Stretch stretch = job.stretch();
+    FoldJob.Segment segment = job.segment();
     Hyperparameters now =
-        submitted.withEpochs(stretch.epochs()).withLearningRate(stretch.learningRate());
+        submitted.withEpochs(segment.epochs()).withLearningRate(segment.learningRate());
     TrainingJob alone = folds.get(job.fold()).job(layout, now);
     Recorder recorder = new Recorder(job, alone.keepsBest());
     FoldState start = job.start();
@@ -169,11 +169,11 @@ public final class FoldLearner {
 
     Recorder(FoldJob job, boolean keepsBest) {
       Fold fold = folds.get(job.fold());
-      FoldJob.Stretch stretch = job.stretch();
+      FoldJob.Segment segment = job.segment();
       this.name = job.name();
       this.iterations =
-          plan.iterationsOf(fold, stretch.to()) - plan.iterationsOf(fold, stretch.from());
-      this.epochs = plan.epochsOf(stretch);
+          plan.iterationsOf(fold, segment.to()) - plan.iterationsOf(fold, segment.from());
+      this.epochs = plan.epochsOf(segment);
       this.answers = new FoldAnswers(fold, layout.target(), keepsBest, job.start());
     }
 

@@ -12,8 +12,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the reports of all folds on a stretch into the figures of one training. */
-record FoldMeans(FoldLearner learner, FoldJob.Stretch stretch, List<FoldResult.Report> reports) {
+/** Merges the reports of all folds on a segment into the figures of one training. */
+record FoldMeans(FoldLearner learner, FoldJob.Segment segment, List<FoldResult.Report> reports) {
   /** The batches that the folds have learned at a position, as one. */
   LearnedBatch batchAt(long position) {
     List<FoldResult.Step> steps = stepsAt(position);
@@ -35,7 +35,7 @@ record FoldMeans(FoldLearner learner, FoldJob.Stretch stretch, List<FoldResult.R
     List<FoldResult.Step> steps = new ArrayList<>();
     FoldPlan plan = learner.plan();
     for (Fold fold : learner.folds()) {
-      long first = plan.iterationsOf(fold, stretch.from());
+      long first = plan.iterationsOf(fold, segment.from());
       int from = (int) (plan.iterationsOf(fold, position) - first);
       int to = (int) (plan.iterationsOf(fold, position + 1) - first);
       steps.addAll(reports.get(fold.number()).steps().subList(from, to));
@@ -43,7 +43,7 @@ record FoldMeans(FoldLearner learner, FoldJob.Stretch stretch, List<FoldResult.R
     return steps;
   }
 
-  /** The validation after an epoch of the stretch, from 0: the mean over the items of all folds. */
+  /** The validation after an epoch of the segment, from 0: the mean over the items of all folds. */
   EvaluationResult validation(int epoch) {
     List<EvaluationResult> all =
         reports.stream().map(each -> each.validations().get(epoch)).toList();

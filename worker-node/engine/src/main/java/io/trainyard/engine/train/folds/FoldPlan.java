@@ -5,12 +5,12 @@ import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 
 /**
- * Cuts a training with folds into stretches. They depend on the job alone, never on measured time.
- * A position counts the iterations of the fold with the most training items; one with fewer leaves
+ * Cuts a training with folds into segments. They depend on the job alone, never on measured time. A
+ * position counts the iterations of the fold with the most training items; one with fewer leaves
  * some of them out.
  *
  * @param items the most training items that a fold has
- * @param length the iterations of a stretch, at most
+ * @param length the iterations of a segment, at most
  */
 record FoldPlan(long items, int batchSize, long length) {
   /** About half a second on one core. Costs are in uses of a parameter for one item. */
@@ -40,11 +40,11 @@ record FoldPlan(long items, int batchSize, long length) {
     return (items + batchSize - 1) / batchSize;
   }
 
-  /** The end of the stretch that starts at a position, but not beyond the end of an epoch. */
+  /** The end of the segment that starts at a position, but not beyond the end of an epoch. */
   long end(long from, long lastEpoch) {
     long epoch = iterationsPerEpoch();
     if (length >= epoch) {
-      // The first epoch is a stretch of its own, so that the curve begins soon.
+      // The first epoch is a segment of its own, so that the curve begins soon.
       long step = from < epoch ? epoch : length / epoch * epoch;
       return Math.min(lastEpoch * epoch, (from / step + 1) * step);
     }
@@ -63,8 +63,8 @@ record FoldPlan(long items, int batchSize, long length) {
     return position / epoch * own + position % epoch * own / epoch;
   }
 
-  /** How many epochs end in a stretch. */
-  long epochsOf(FoldJob.Stretch stretch) {
-    return stretch.to() / iterationsPerEpoch() - stretch.from() / iterationsPerEpoch();
+  /** How many epochs end in a segment. */
+  long epochsOf(FoldJob.Segment segment) {
+    return segment.to() / iterationsPerEpoch() - segment.from() / iterationsPerEpoch();
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes all folds through one stretch after the other. A fold that has finished a stretch can go
+ * Takes all folds through one segment after the other. A fold that has finished a segment can go
  * ahead with the next, so that no worker waits for the others. Not thread-safe.
  */
 final class FoldQueue {
@@ -29,18 +29,18 @@ final class FoldQueue {
    * Returns the result of each fold; empty if stopped.
    *
    * @param starts empty for new networks
-   * @param likelyNext its results are dropped if another stretch follows, as after steering
+   * @param likelyNext its results are dropped if another segment follows, as after steering
    */
   Optional<List<FoldResult>> finish(
       List<FoldState> starts,
-      FoldJob.Stretch stretch,
-      FoldJob.@Nullable Stretch likelyNext,
+      FoldJob.Segment segment,
+      FoldJob.@Nullable Segment likelyNext,
       BooleanSupplier stopped)
       throws IOException {
     List<FoldJob> jobs =
         IntStream.range(0, learner.folds().size())
             .mapToObj(
-                fold -> new FoldJob(fold, stretch, starts.isEmpty() ? null : starts.get(fold)))
+                fold -> new FoldJob(fold, segment, starts.isEmpty() ? null : starts.get(fold)))
             .toList();
     done.keySet().retainAll(jobs.stream().map(FoldJob::name).toList());
     while (jobs.stream().anyMatch(this::isOpen)) {
@@ -60,7 +60,7 @@ final class FoldQueue {
     return !done.containsKey(job.name());
   }
 
-  private Stream<FoldJob> after(FoldJob job, FoldJob.@Nullable Stretch next) {
+  private Stream<FoldJob> after(FoldJob job, FoldJob.@Nullable Segment next) {
     FoldResult result = done.get(job.name());
     return next == null || result == null || result.end() == null
         ? Stream.empty()

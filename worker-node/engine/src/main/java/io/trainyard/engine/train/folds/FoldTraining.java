@@ -1,6 +1,7 @@
 package io.trainyard.engine.train.folds;
 
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.engine.train.EarlyStoppingMonitor;
 import io.trainyard.engine.train.LossCurve;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.RunningTraining;
@@ -15,7 +16,6 @@ import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
 import io.trainyard.engine.train.TrainingTally;
-import io.trainyard.engine.train.ValidationHistory;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.LearnedBatch;
 import io.trainyard.engine.train.parallel.WorkerCounts;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a training with folds on the calling thread. Its listener sees one training, whose figures
- * are the means over the folds. It moves, is steered and can be copied only between stretches.
+ * are the means over the folds. It moves, is steered and can be copied only between segments.
  */
 public final class FoldTraining implements RunningTraining {
   /** With more parameters in all folds, the heap has no room for folds that go ahead. */
@@ -45,7 +45,7 @@ public final class FoldTraining implements RunningTraining {
   private final FoldLearner learner;
   private final FoldQueue queue;
   private final LossCurve curve;
-  private final ValidationHistory validations;
+  private final EarlyStoppingMonitor earlyStopping;
   private final TrainingTally tally;
   private final WorkerCounts workers;
   private final FallbackFolds fallback;
@@ -70,8 +70,8 @@ public final class FoldTraining implements RunningTraining {
     this.learner = learner;
     this.queue = new FoldQueue(learner, others);
     this.curve = new LossCurve(learner.plan().items(), learner.plan().batchSize());
-    this.validations = new ValidationHistory(job, null);
-    this.tally = new TrainingTally(job, validations, curve, listener, steering);
+    this.earlyStopping = new EarlyStoppingMonitor(job, null);
+    this.tally = new TrainingTally(job, earlyStopping, curve, listener, steering);
     this.workers = new WorkerCounts(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
     this.watch = new Stopwatch(ticker, 0);
@@ -109,7 +109,7 @@ public final class FoldTraining implements RunningTraining {
     job.resumeFrom().ifPresent(this::restore);
     listener.phaseStarted(TrainingPhase.TRAIN);
     while (tally.hasNextEpoch()) {
-      Optional<TrainingOutcome> outcome = trainStretch();
+      Optional<TrainingOutcome> outcome = trainSegment();
       if (outcome.isPresent()) {
         tally.completeCurve();
         return outcome.get();
@@ -125,25 +125,25 @@ public final class FoldTraining implements RunningTraining {
     fallback.offer(folds, progress());
   }
 
-  /** Returns an outcome only if the training ended within the stretch. */
-  private Optional<TrainingOutcome> trainStretch() throws IOException {
+  /** Returns an outcome only if the training ended within the segment. */
+  private Optional<TrainingOutcome> trainSegment() throws IOException {
     if (isStopped()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
     var unused = tally.applySteering();
-    FoldJob.Stretch stretch = stretchFrom(tally.position(), tally.iterationsUntilSteering());
+    FoldJob.Segment segment = segmentFrom(tally.position(), tally.iterationsUntilSteering());
     boolean wasSlow = learner.hasUsedSlowLayers();
     watch.reset();
     watch.start();
     Optional<List<FoldResult>> results =
-        queue.finish(folds, stretch, likelyAfter(stretch), this::isStopped);
+        queue.finish(folds, segment, likelyAfter(segment), this::isStopped);
     watch.stop();
     if (!wasSlow && learner.hasUsedSlowLayers()) {
       listener.slowLayersUsed();
     }
     return results.isEmpty()
         ? Optional.of(new TrainingOutcome.Stopped(this))
-        : accept(stretch, results.get());
+        : accept(segment, results.get());
   }
 
   private boolean isStopped() {
@@ -153,24 +153,24 @@ public final class FoldTraining implements RunningTraining {
     return stopRequested;
   }
 
-  /** A stretch ends where the training could stop early, so that it never goes too far. */
-  private FoldJob.Stretch stretchFrom(long from, long mostIterations) {
+  /** A segment ends where the training could stop early, so that it never goes too far. */
+  private FoldJob.Segment segmentFrom(long from, long mostIterations) {
     Hyperparameters now = hyperparameters();
     long last =
-        Math.min(now.epochs(), validations.earliestStop(tally.epochsDone()).orElse(now.epochs()));
+        Math.min(now.epochs(), earlyStopping.earliestStop(tally.epochsDone()).orElse(now.epochs()));
     long iterations = Math.min(mostIterations, learner.plan().end(from, last) - from);
-    return new FoldJob.Stretch(from, from + iterations, now.epochs(), now.learningRate());
+    return new FoldJob.Segment(from, from + iterations, now.epochs(), now.learningRate());
   }
 
-  private FoldJob.@Nullable Stretch likelyAfter(FoldJob.Stretch stretch) {
-    FoldJob.Stretch next = stretchFrom(stretch.to(), Long.MAX_VALUE);
-    boolean predictable = validations.earliestStop(tally.epochsDone()).isEmpty();
+  private FoldJob.@Nullable Segment likelyAfter(FoldJob.Segment segment) {
+    FoldJob.Segment next = segmentFrom(segment.to(), Long.MAX_VALUE);
+    boolean predictable = earlyStopping.earliestStop(tally.epochsDone()).isEmpty();
     boolean fits = learner.folds().size() * job.layout().parameters() <= MOST_PARAMETERS_AHEAD;
-    boolean ends = stretch.to() == stretch.epochs() * learner.plan().iterationsPerEpoch();
+    boolean ends = segment.to() == segment.epochs() * learner.plan().iterationsPerEpoch();
     return predictable && fits && !ends ? next : null;
   }
 
-  private Optional<TrainingOutcome> accept(FoldJob.Stretch stretch, List<FoldResult> results) {
+  private Optional<TrainingOutcome> accept(FoldJob.Segment segment, List<FoldResult> results) {
     List<FoldResult.Report> reports = results.stream().map(FoldResult::report).toList();
     Optional<FoldResult.Report> diverged =
         reports.stream()
@@ -184,13 +184,13 @@ public final class FoldTraining implements RunningTraining {
     }
     folds = results.stream().map(result -> Objects.requireNonNull(result.end())).toList();
     countWorkers(reports);
-    count(new FoldMeans(learner, stretch, reports), watch.seconds());
+    count(new FoldMeans(learner, segment, reports), watch.seconds());
     fallback.offer(folds, progress());
     listener.checkpointPossible(this, tally.epoch().iterations() == 0);
     return Optional.empty();
   }
 
-  /** A worker counts for two stretches, because it does not get a job of each. */
+  /** A worker counts for two segments, because it does not get a job of each. */
   private void countWorkers(List<FoldResult.Report> reports) {
     Set<String> now = reports.stream().map(FoldResult.Report::worker).collect(Collectors.toSet());
     workers.note(
@@ -200,9 +200,9 @@ public final class FoldTraining implements RunningTraining {
   }
 
   private void count(FoldMeans means, double seconds) {
-    long from = means.stretch().from();
+    long from = means.segment().from();
     List<LearnedBatch> batches =
-        LongStream.range(from, means.stretch().to()).mapToObj(means::batchAt).toList();
+        LongStream.range(from, means.segment().to()).mapToObj(means::batchAt).toList();
     timer.add(TrainingPhase.TRAIN, Math.round(seconds * 1e9));
     curve.startAt(0);
     curve.roundEnded(batches, seconds);

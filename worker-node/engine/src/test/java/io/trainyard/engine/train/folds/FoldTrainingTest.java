@@ -62,7 +62,7 @@ class FoldTrainingTest implements TrainingListener {
   private final List<TrainingSnapshot> copies = new ArrayList<>();
   private SteeringSource steering = SteeringSource.none();
   private ComputeThreads usualThreads = ComputeThreads.shared();
-  private long stretch = 12;
+  private long segment = 12;
 
   @Test
   void theListenerSeesOneTraining() throws IOException {
@@ -112,10 +112,10 @@ class FoldTrainingTest implements TrainingListener {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 4, 6, 100})
-  void theResultDependsNeitherOnTheStretchesNorOnTheOrderOfJobs(long length) throws IOException {
+  void theResultDependsNeitherOnTheSegmentsNorOnTheOrderOfJobs(long length) throws IOException {
     TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1, "schedule", "cosine"));
     List<Object> expected = fingerprint(finish(job));
-    stretch = length;
+    segment = length;
     FoldLearner learner = learner(job);
 
     TrainingOutcome outcome =
@@ -141,7 +141,7 @@ class FoldTrainingTest implements TrainingListener {
   @ParameterizedTest
   @ValueSource(ints = {25, 70, 130})
   void aStoppedTrainingResumesFromItsCheckpointWithTheSameBits(int steps) throws IOException {
-    stretch = 3;
+    segment = 3;
     TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1));
     List<Object> expected = fingerprint(finish(job));
     AtomicInteger asked = new AtomicInteger();
@@ -158,7 +158,7 @@ class FoldTrainingTest implements TrainingListener {
 
   @Test
   void aTrainingThatIsStoppedOnFiveThreadsResumesOnOneWithTheSameBits() throws IOException {
-    stretch = 3;
+    segment = 3;
     TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1));
     List<Object> expected = fingerprint(finish(job));
     AtomicInteger asked = new AtomicInteger();
@@ -194,7 +194,7 @@ class FoldTrainingTest implements TrainingListener {
 
   @Test
   void itStopsInTheEpochInWhichThePatienceIsUsedUp() throws IOException {
-    stretch = 1000;
+    segment = 1000;
     TrainingOutcome.Finished finished =
         finish(SmallJobs.of(ITEMS, settings(Map.of("patience", 2)).withEpochs(100)));
 
@@ -339,7 +339,7 @@ class FoldTrainingTest implements TrainingListener {
         job,
         "owner",
         System::nanoTime,
-        (same, folds) -> new FoldPlan(FoldPlan.of(job, folds).items(), 32, stretch));
+        (same, folds) -> new FoldPlan(FoldPlan.of(job, folds).items(), 32, segment));
   }
 
   private TrainingOutcome.Finished finish(TrainingJob job) throws IOException {

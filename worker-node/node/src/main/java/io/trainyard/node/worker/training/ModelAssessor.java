@@ -8,7 +8,7 @@ import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
@@ -65,7 +65,7 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges c
   static TrainedModel safeguard(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
-      return Safeguards.addTo(model, job, heldOut, () -> step(control));
+      return ModelCalibrator.addTo(model, job, heldOut, () -> step(control));
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.function.ToDoubleFunction;
 
 /** Nelder and Mead's search for the minimum of a function of a few numbers. */
-final class Simplex {
+final class NelderMead {
   private static final int ROUNDS_PER_NUMBER = 25;
 
   /** The costs are log-likelihoods, in which smaller differences mean nothing. */
@@ -17,7 +17,7 @@ final class Simplex {
   private final ToDoubleFunction<double[]> cost;
   private final Point[] points;
 
-  private Simplex(ToDoubleFunction<double[]> cost, double[] start) {
+  private NelderMead(ToDoubleFunction<double[]> cost, double[] start) {
     this.cost = cost;
     points = new Point[start.length + 1];
     for (int i = 0; i < points.length; i++) {
@@ -31,7 +31,7 @@ final class Simplex {
 
   /** The first steps have the length 1. */
   static Point minimum(ToDoubleFunction<double[]> cost, double[] start) {
-    Simplex simplex = new Simplex(cost, start);
+    NelderMead simplex = new NelderMead(cost, start);
     Point[] points = simplex.points;
     for (int round = 0; ; round++) {
       Arrays.sort(points, Comparator.comparingDouble(Point::cost));

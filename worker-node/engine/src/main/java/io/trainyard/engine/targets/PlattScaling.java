@@ -6,15 +6,15 @@ package io.trainyard.engine.targets;
  *
  * @param threshold the calibrated probability from which the tag is given
  */
-public record TagScale(float slope, float offset, float threshold) {
+public record PlattScaling(float slope, float offset, float threshold) {
 
   /** For checkpoints, and for models without held-out answers. */
-  public static final TagScale NONE = new TagScale(1, 0, 0.5f);
+  public static final PlattScaling NONE = new PlattScaling(1, 0, 0.5f);
 
   /** Nearer to 1, a float has too few digits for odds that other runtimes would agree on. */
   public static final float MIN_PROBABILITY = 1e-4f;
 
-  public TagScale {
+  public PlattScaling {
     if (!(slope >= 0 && Float.isFinite(slope + offset) && threshold > 0 && threshold < 1)) {
       throw new IllegalArgumentException("a tag with " + slope + ", " + offset + ", " + threshold);
     }

@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Measures the importance of a table's columns by shuffling each among held-out rows. */
-final class ColumnPermutation {
+final class PermutationImportance {
 
   private static final int FEWEST_ROWS = 10;
   private static final int MOST_ROWS = 1000;
@@ -37,7 +37,7 @@ final class ColumnPermutation {
   /** The numbers of the rows, by the networks that did not learn them. */
   private final Map<List<Network>, List<Integer>> byNetworks = new LinkedHashMap<>();
 
-  private ColumnPermutation(
+  private PermutationImportance(
       FinishedTraining training, ItemAnswerer answers, List<HeldOutAnswer> sample, int rounds)
       throws IOException {
     List<Position> positions =
@@ -75,7 +75,8 @@ final class ColumnPermutation {
       return List.of();
     }
     int rounds = (int) Math.min(MOST_ROUNDS, Math.min(MOST_ROWS, affordable) / sample.size());
-    ColumnPermutation permutation = new ColumnPermutation(training, answers, sample, rounds);
+    PermutationImportance permutation =
+        new PermutationImportance(training, answers, sample, rounds);
     double[] unshuffled = permutation.errors(permutation.rows::get);
     return columns.stream()
         .map(column -> permutation.importance(column, unshuffled))

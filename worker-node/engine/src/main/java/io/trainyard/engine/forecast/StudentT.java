@@ -1,8 +1,8 @@
 package io.trainyard.engine.forecast;
 
 /** Student's distribution, for conclusions from a few backtests. */
-final class Student {
-  private Student() {}
+final class StudentT {
+  private StudentT() {}
 
   /** The 95 % quantile, by the first terms of its series. */
   static double quantile(double freedom) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers the best epoch of a training and, if the best network becomes the model, its
  * parameters. Decides when the training stops early. Used by the learning thread.
  */
-public final class ValidationHistory {
+public final class EarlyStoppingMonitor {
   private final long patience;
   private final @Nullable Network keeper;
   private Optional<BestEpoch> best;
@@ -24,7 +24,7 @@ public final class ValidationHistory {
    *
    * @param network null if only the scores are to be remembered
    */
-  public ValidationHistory(TrainingJob job, @Nullable Network network) {
+  public EarlyStoppingMonitor(TrainingJob job, @Nullable Network network) {
     this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
     boolean keepsBest = network != null && job.keepsBest();
     this.keeper = keepsBest ? network : null;

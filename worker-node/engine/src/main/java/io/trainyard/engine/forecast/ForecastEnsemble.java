@@ -17,16 +17,16 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** The forecasters of a model by their names. */
-record Members(ForecastPreparation model, Map<String, Forecaster> byName) {
+record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
   /** The one list of them. */
-  static Members of(ForecastPreparation model, ModelInUse inUse) {
+  static ForecastEnsemble of(ForecastPreparation model, ModelInUse inUse) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
     all.put("theta", new Theta(model.step(), model.horizon()));
     Encoder.of(inUse.provenance().hyperparameters())
         .ifPresent(one -> all.put(one.key(), PretrainedForecaster.of(model, inUse, one)));
-    return new Members(model, all);
+    return new ForecastEnsemble(model, all);
   }
 
   /** For each series, the forecast of each member. None of them sees a special day. */

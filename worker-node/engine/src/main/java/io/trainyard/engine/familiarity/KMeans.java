@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Groups points by k-means. The same points in the same order give the same means. */
-final class Clusters {
+final class KMeans {
 
   /** No mean stands for fewer points, so that none gives an item away. */
   static final int MIN_POINTS = 5;
 
   private static final int ROUNDS = 4;
 
-  private Clusters() {}
+  private KMeans() {}
 
   /**
    * Returns at most so many means, and at least one.

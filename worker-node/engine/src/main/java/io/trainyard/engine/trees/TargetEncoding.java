@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * Target encoding: for each value of a category, how far the mean of one output is from that of all
  * rows. A tree could otherwise split off only one value at a time.
  */
-final class CategoryMeans {
+final class TargetEncoding {
   /** A value counts as if it also had at most so many average rows. */
   private static final float MOST_SMOOTHING = 3;
 
@@ -26,7 +26,7 @@ final class CategoryMeans {
    * @param valueOf of each row; -1 if it has none
    * @param wanted the right output of each row
    */
-  CategoryMeans(int first, int values, int[] valueOf, double[] wanted) {
+  TargetEncoding(int first, int values, int[] valueOf, double[] wanted) {
     this.first = first;
     this.valueOf = valueOf;
     this.sums = new double[values][PARTS];

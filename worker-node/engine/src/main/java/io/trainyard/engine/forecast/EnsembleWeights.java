@@ -10,19 +10,19 @@ import java.util.Objects;
 /**
  * Weighs the members of a forecast by their errors. Weights move from their start with evidence.
  */
-final class MemberWeights {
+final class EnsembleWeights {
   /** With so many errors, the weights move half as far as they can. */
   private static final double HALF_EVIDENCE = 50;
 
   /** With all evidence, twice the error gives a sixteenth of the weight. */
   private static final double POWER = 4;
 
-  private MemberWeights() {}
+  private EnsembleWeights() {}
 
   /** From the errors at times before {@code until}. */
-  static Map<String, Double> of(Members members, List<Backtest> backtests, long until) {
+  static Map<String, Double> of(ForecastEnsemble ensemble, List<Backtest> backtests, long until) {
     Map<String, DoubleSummaryStatistics> errors = new LinkedHashMap<>();
-    members.byName().keySet().forEach(name -> errors.put(name, errors(name, backtests, until)));
+    ensemble.byName().keySet().forEach(name -> errors.put(name, errors(name, backtests, until)));
     double best = errors.values().stream().mapToDouble(one -> one.getAverage()).min().orElseThrow();
     Map<String, Double> weights = new LinkedHashMap<>();
     errors.forEach(

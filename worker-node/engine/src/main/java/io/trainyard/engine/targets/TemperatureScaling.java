@@ -1,7 +1,7 @@
 package io.trainyard.engine.targets;
 
 /** Makes probabilities more or less sure, as dividing the sums before the softmax would. */
-public final class Temperature {
+public final class TemperatureScaling {
 
   public static final double LOWEST = 0.1;
   public static final double HIGHEST = 20;
@@ -9,7 +9,7 @@ public final class Temperature {
   /** Keeps logarithms finite, and clear of subnormal floats. */
   public static final float MIN_PROBABILITY = 1e-30f;
 
-  private Temperature() {}
+  private TemperatureScaling() {}
 
   public static boolean isPossible(double temperature) {
     return temperature >= LOWEST && temperature <= HIGHEST;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The baseline of a verdict: it repeats the last season, or the last value if there is none. */
-record LastSeason(int season, int horizon) implements Forecaster {
-  static LastSeason of(ForecastPreparation model) {
-    return new LastSeason(model.step().season(model.scaling().longest()), model.horizon());
+record SeasonalNaive(int season, int horizon) implements Forecaster {
+  static SeasonalNaive of(ForecastPreparation model) {
+    return new SeasonalNaive(model.step().season(model.scaling().longest()), model.horizon());
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ThresholdsTest {
+class RocAnalysisTest {
 
   private static final List<String> NAMES = List.of("first", "second");
 
@@ -49,7 +49,7 @@ class ThresholdsTest {
 
   @Test
   void aClassWithoutItemsHasNoCurve() {
-    assertThat(Thresholds.curve(List.of(answer(0, 0.25)), NAMES)).isNull();
+    assertThat(RocAnalysis.curve(List.of(answer(0, 0.25)), NAMES)).isNull();
   }
 
   /** Takes the probabilities of the second class for the items of each class. */
@@ -58,7 +58,7 @@ class ThresholdsTest {
         Stream.concat(
             Arrays.stream(ofFirst).mapToObj(one -> answer(0, one)),
             Arrays.stream(ofSecond).mapToObj(one -> answer(1, one)));
-    return Objects.requireNonNull(Thresholds.curve(answers.toList(), NAMES));
+    return Objects.requireNonNull(RocAnalysis.curve(answers.toList(), NAMES));
   }
 
   private static JudgedAnswer.OfClass answer(int actual, double second) {

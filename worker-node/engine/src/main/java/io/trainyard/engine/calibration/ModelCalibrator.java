@@ -20,12 +20,12 @@ import java.util.List;
  * Gives a trained model calibrated probabilities or the range of a number, and a test for
  * unfamiliar items. The same training gives the same result.
  */
-public final class Safeguards {
+public final class ModelCalibrator {
 
   private static final int BATCH = 32;
   private static final int MAX_ITEMS = 256;
 
-  private Safeguards() {}
+  private ModelCalibrator() {}
 
   /**
    * Returns the same networks with their safeguards.

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The graph has the mean of the networks, the temperature, the threshold and the test. */
-class SafeguardedExportTest {
+class CalibratedExportTest {
 
   private static final ItemShape PICTURE = ItemShape.of(18, 22, 3);
 
@@ -59,17 +59,17 @@ class SafeguardedExportTest {
         .numbers();
   }
 
-  private SafeguardedModel tableModel() throws IOException {
+  private CalibratedModel tableModel() throws IOException {
     List<float[]> rows =
         IntStream.range(0, 60)
             .mapToObj(i -> row(i % 3 == 0 ? "red" : "blue", 2 + i / 10.0))
             .toList();
-    return SafeguardedModel.of(ModelType.MLP, ItemShape.of(3), TABLE, rows, folder);
+    return CalibratedModel.of(ModelType.MLP, ItemShape.of(3), TABLE, rows, folder);
   }
 
   @Test
   void marksRowsAndFillsHugeNumbersLikeAPrediction() throws Exception {
-    SafeguardedModel table = tableModel();
+    CalibratedModel table = tableModel();
     String[][] colours = {
       {"red"}, {"blue"}, {"green"}, {"red"}, {"red"}, {"red"}, {"red"}, {"red"}
     };
@@ -99,7 +99,7 @@ class SafeguardedExportTest {
 
   @Test
   void theProgramPrintsTheClassOfTheThresholdAndTheMark() throws Exception {
-    SafeguardedModel table = tableModel();
+    CalibratedModel table = tableModel();
     float[] answer = table.model().predictNumbers(List.of(row("blue", 4)))[0];
     int unlikely = answer[1] < 0.5 ? 1 : 0;
     Familiarity narrow =
@@ -142,8 +142,8 @@ class SafeguardedExportTest {
   void marksPicturesLikeAPrediction() throws Exception {
     List<float[]> training =
         Stream.generate(() -> TrainedModel.numbers(picture(3))).limit(80).toList();
-    SafeguardedModel model =
-        SafeguardedModel.of(
+    CalibratedModel model =
+        CalibratedModel.of(
             ModelType.LSTM,
             PICTURE,
             new PicturePreparation(PicturePreparation.Fit.PAD),

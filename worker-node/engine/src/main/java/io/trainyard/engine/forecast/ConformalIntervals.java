@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The ranges of a forecast. Errors count relative to the usual error of their series, and grow with
  * a power of the distance; the backtests give that power and the quantile (conformal prediction).
  */
-record Margins(ForecastPreparation model) {
+record ConformalIntervals(ForecastPreparation model) {
   static final double HOLDS = 0.9;
   private static final double LEAST_GROWTH = 0.1;
   private static final double MOST_GROWTH = 0.8;
@@ -145,7 +145,7 @@ record Margins(ForecastPreparation model) {
   List<PredictedNumber> around(double[] forecast, Series past, List<Double> margins) {
     double[] widths = widths(past, margins);
     LongPredicate closed = ClosedTimes.of(past, model);
-    double floor = Members.floor(past);
+    double floor = ForecastEnsemble.floor(past);
     return IntStream.range(0, forecast.length)
         .mapToObj(
             i ->

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the curves of a model with two classes from the probabilities of the second one. */
-final class Thresholds {
+final class RocAnalysis {
 
   private static final int STEPS = 100;
 
@@ -24,7 +24,7 @@ final class Thresholds {
   private final double[] ofSecond;
   private final boolean secondIsPositive;
 
-  Thresholds(List<JudgedAnswer.OfClass> answers) {
+  RocAnalysis(List<JudgedAnswer.OfClass> answers) {
     this.ofFirst =
         answers.stream()
             .filter(one -> one.actual() == 0)
@@ -42,7 +42,7 @@ final class Thresholds {
 
   /** Null unless the model has two classes, and the answers have items of both. */
   static @Nullable ThresholdCurve curve(List<JudgedAnswer.OfClass> answers, List<String> names) {
-    Thresholds all = new Thresholds(answers);
+    RocAnalysis all = new RocAnalysis(answers);
     if (names.size() != 2 || all.ofFirst.length == 0 || all.ofSecond.length == 0) {
       return null;
     }
@@ -63,7 +63,7 @@ final class Thresholds {
                 sorted ->
                     IntStream.range(0, STEPS / 2)
                         .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
-    return Stream.of(even, crowded.map(Thresholds::rounded), DoubleStream.of(proposed()))
+    return Stream.of(even, crowded.map(RocAnalysis::rounded), DoubleStream.of(proposed()))
         .flatMapToDouble(some -> some)
         .sorted()
         .distinct();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * if no helper took it or its result is late, so a round's result does not depend on the helpers.
  * Not thread-safe.
  */
-public final class RoundLearner implements AutoCloseable {
+public final class LocalSgdLearner implements AutoCloseable {
   /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
@@ -36,7 +36,7 @@ public final class RoundLearner implements AutoCloseable {
   /**
    * @param timer receives the time for exchanging networks as part of the training
    */
-  public RoundLearner(
+  public LocalSgdLearner(
       LearningNetwork network,
       ShareLearner learner,
       HelperWorkers helpers,

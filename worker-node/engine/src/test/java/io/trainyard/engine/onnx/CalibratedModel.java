@@ -17,7 +17,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
@@ -37,10 +37,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Two networks with safeguards, written to a file and read again. */
-record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
+record CalibratedModel(TrainedModel model, ModelParameters parameters) {
 
   /** The items get the classes 0 and 1 in turn, which the networks did not learn. */
-  static SafeguardedModel of(
+  static CalibratedModel of(
       ModelType type, ItemShape shape, Preparation preparation, List<float[]> items, Path folder)
       throws IOException {
     List<TrainedModel> members =
@@ -66,8 +66,8 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
         Collections.nCopies(
             8, new HeldOutAnswer(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
-    TestModels.write(Safeguards.addTo(both, job, heldOut, () -> {}), file);
-    return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
+    TestModels.write(ModelCalibrator.addTo(both, job, heldOut, () -> {}), file);
+    return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
   static SplitData split(ItemShape shape, List<float[]> items) {
