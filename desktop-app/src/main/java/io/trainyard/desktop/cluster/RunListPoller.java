@@ -26,15 +26,7 @@ final class RunListPoller {
   private static final int MAX_INTERVALS = 4;
 
   private static final RunQuery QUEUE =
-      new RunQuery(
-          RunState.QUEUED,
-          null,
-          null,
-          null,
-          RunQuery.Archived.ALL,
-          Sort.PRIORITY,
-          MAX_CHANGED_RUNS,
-          0);
+      RunQuery.all(Sort.PRIORITY, MAX_CHANGED_RUNS, 0).in(RunState.QUEUED);
 
   private final KnownRuns known;
   private Instant nextFullList = Instant.EPOCH;
@@ -57,9 +49,9 @@ final class RunListPoller {
   void poll(Function<RunQuery, RunList> runs, Instant now) {
     if (known.size() == 0) {
       nextFullList = now.plus(INTERVAL_PER_PAGE);
-      update(runs.apply(query(Sort.NEWEST, PAGE_SIZE, 0)), now);
+      update(runs.apply(RunQuery.all(Sort.NEWEST, PAGE_SIZE, 0)), now);
     } else if (now.isBefore(nextFullList)) {
-      update(runs.apply(query(Sort.CHANGED, MAX_CHANGED_RUNS, 0)), now);
+      update(runs.apply(RunQuery.all(Sort.CHANGED, MAX_CHANGED_RUNS, 0)), now);
       if (known.hasQueued()) {
         // Why they wait changes without a change of their state.
         known.update(runs.apply(QUEUE).runs());
@@ -83,14 +75,10 @@ final class RunListPoller {
     List<RunView> all = new ArrayList<>();
     int total;
     do {
-      RunList answer = runs.apply(query(Sort.NEWEST, PAGE_SIZE, all.size()));
+      RunList answer = runs.apply(RunQuery.all(Sort.NEWEST, PAGE_SIZE, all.size()));
       all.addAll(answer.runs());
       total = answer.runs().isEmpty() ? 0 : answer.total();
     } while (all.size() < total);
     return all;
-  }
-
-  private static RunQuery query(Sort sort, int limit, int offset) {
-    return new RunQuery(null, null, null, null, RunQuery.Archived.ALL, sort, limit, offset);
   }
 }

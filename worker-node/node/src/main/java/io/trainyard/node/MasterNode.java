@@ -2,7 +2,7 @@ package io.trainyard.node;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetsService;
@@ -12,9 +12,9 @@ import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
 import io.trainyard.node.master.BackgroundDatasetLookup;
-import io.trainyard.node.master.CurrentMeans;
+import io.trainyard.node.master.CurrentResources;
 import io.trainyard.node.master.ModelService;
-import io.trainyard.node.master.PlannedMeans;
+import io.trainyard.node.master.OnDemandResources;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.SubmissionService;
@@ -86,7 +86,8 @@ final class MasterNode {
     MasterCore core = core(datasets, encoders.readiness(), demand);
     startCore(core, demand);
     ModelService models = stores.models();
-    RunSettings settings = new RunSettings(means(new CurrentMeans(core.workers(), encoders)));
+    RunSettings settings =
+        new RunSettings(resources(new CurrentResources(core.workers(), encoders)));
     RunService runs =
         new RunService(
             shared.journal(),
@@ -132,9 +133,9 @@ final class MasterNode {
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
   }
 
-  private ClusterMeans means(ClusterMeans current) {
+  private ClusterResources resources(ClusterResources current) {
     return config.demandFile().isPresent()
-        ? new PlannedMeans(current, config.threads().orElseGet(DefaultThreads::ofThisProcess))
+        ? new OnDemandResources(current, config.threads().orElseGet(DefaultThreads::ofThisProcess))
         : current;
   }
 

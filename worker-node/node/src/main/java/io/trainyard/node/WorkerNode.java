@@ -7,7 +7,7 @@ import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
 import io.trainyard.node.health.HealthChecks;
-import io.trainyard.node.helper.Neighbours;
+import io.trainyard.node.helper.ColocatedWorkers;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
@@ -108,7 +108,7 @@ final class WorkerNode {
     if (file.isPresent()) {
       String cluster = config.kafka().clusterId().orElse("");
       try {
-        return Neighbours.join(file.get(), cluster, config.nodeId())::contains;
+        return ColocatedWorkers.join(file.get(), cluster, config.nodeId())::contains;
       } catch (IOException e) {
         LOG.warn(
             "cannot write beside {}; workers on the same cores will help this one", file.get(), e);

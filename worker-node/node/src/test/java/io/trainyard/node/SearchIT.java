@@ -12,7 +12,7 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.master.InMemoryDatasets;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
@@ -55,7 +55,7 @@ class SearchIT {
           new SearchService(
               journal,
               new InMemoryDatasets(),
-              new FakeMeans().settings(),
+              new FakeResources().settings(),
               (run, registry) -> StateExplanation.of(run),
               run -> {},
               Clock.systemUTC());

@@ -140,9 +140,7 @@ final class VersionSaver {
     Stream<String> taken = known.runs().stream().map(RunTexts::name);
     String name =
         known.run(runId).map(run -> RunNames.ofClone(RunTexts.name(run), taken)).orElse(null);
-    CloneRequest request =
-        new CloneRequest(
-            null, version.pinnedName(), null, null, null, null, null, name, null, null);
+    CloneRequest request = CloneRequest.ofDataset(version.pinnedName(), name);
     busyDuring(
         context.run(
             texts.get("change.trainAgain"),

@@ -259,7 +259,7 @@ public final class DatasetsPage extends TitledPage {
           viewModel.selected().get().orElse(null) instanceof DatasetEntry.Stored stored
               ? stored.view().labels()
               : List.of();
-      browser.show(id, classes, new ItemFilter(null, null, model.orElse(null), null, null));
+      browser.show(id, classes, ItemFilter.ofModel(model.orElse(null), null));
     }
   }
 

@@ -219,7 +219,7 @@ final class TrainBar extends VBox {
   }
 
   private void submit(String dataset) {
-    TaskRequest request = new TaskRequest(dataset, null, null, null, null, null, null, null, null);
+    TaskRequest request = TaskRequest.ofDataset(dataset);
     submitting.set(true);
     context
         .run(

@@ -162,7 +162,7 @@ final class AssessmentCard {
     mistakes.show(
         offer(Tab.MISTAKES, count > 0) ? Objects.requireNonNullElse(run.datasetId(), "") : "",
         assessment.classes().stream().map(ClassFigures::name).toList(),
-        new ItemFilter(null, null, run.runId(), null, ItemFilter.Only.MISTAKES));
+        ItemFilter.ofModel(run.runId(), ItemFilter.Only.MISTAKES));
   }
 
   void openMistakes() {

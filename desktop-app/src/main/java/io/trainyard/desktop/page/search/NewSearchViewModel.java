@@ -235,8 +235,7 @@ final class NewSearchViewModel {
         parse(runs).orElse(null),
         parse(minutes).orElse(null),
         method.get(),
-        new TaskRequest(
-            dataset.get(), null, null, null, null, null, typedName, null, null, common));
+        TaskRequest.ofDataset(dataset.get()).withName(typedName).withAdditional(common));
   }
 
   /** The first problem with the input, found here or by the cluster; null if there is none. */

@@ -173,16 +173,10 @@ final class ClusterBenchmark {
 
   private BenchRun submit(ModelType model, String dataset, String name, boolean oneEpoch) {
     TaskRequest request =
-        new TaskRequest(
-            dataset,
-            oneEpoch ? 1 : null,
-            null,
-            null,
-            null,
-            null,
-            "bench " + name,
-            List.of("bench"),
-            null);
+        TaskRequest.ofDataset(dataset)
+            .withEpochs(oneEpoch ? 1 : null)
+            .withName("bench " + name)
+            .withTags(List.of("bench"));
     return session.submit(model, request);
   }
 

@@ -124,8 +124,11 @@ final class PeerBenchmark {
 
     private TaskRequest request(@Nullable Integer count, String howMany) {
       String title = "bench " + name + ", " + howMany;
-      return new TaskRequest(
-          dataset, quick ? 1 : null, null, null, null, count, title, List.of("bench"), null);
+      return TaskRequest.ofDataset(dataset)
+          .withEpochs(quick ? 1 : null)
+          .withWorkers(count)
+          .withName(title)
+          .withTags(List.of("bench"));
     }
 
     private void trainWithPeer(RunView like, List<Integer> threads) throws InterruptedException {

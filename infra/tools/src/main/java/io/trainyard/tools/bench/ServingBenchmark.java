@@ -93,8 +93,7 @@ final class ServingBenchmark {
     }
     try (BenchRun run =
         session.submit(
-            null,
-            new TaskRequest(NAME, null, null, null, null, null, NAME, List.of("bench"), null))) {
+            null, TaskRequest.ofDataset(NAME).withName(NAME).withTags(List.of("bench")))) {
       return run.awaitEnd().runId();
     }
   }

@@ -64,15 +64,10 @@ final class LoadGenerator {
 
   private TaskRequest request(ModelType model, boolean isLong) {
     int more = model == ModelType.MLP ? 10 : 3;
-    return new TaskRequest(
-        dataset,
-        isLong ? more : 1,
-        null,
-        null,
-        random.nextLong(1, 1_000_000),
-        null,
-        "soak " + number,
-        List.of("soak"),
-        null);
+    return TaskRequest.ofDataset(dataset)
+        .withEpochs(isLong ? more : 1)
+        .withSeed(random.nextLong(1, 1_000_000))
+        .withName("soak " + number)
+        .withTags(List.of("soak"));
   }
 }

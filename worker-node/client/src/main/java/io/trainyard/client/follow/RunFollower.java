@@ -232,10 +232,7 @@ public final class RunFollower implements AutoCloseable {
   private synchronized void deliverReason(RunView run) {
     boolean waits = run.state() == RunState.QUEUED && state == RunState.QUEUED;
     if (waits && !reason.equals(run.reason())) {
-      deliver(
-          new StreamEvent.Change(
-              new RunChange(
-                  runId, run.state(), run.reason(), run.attempt(), null, null, null, null)));
+      deliver(new StreamEvent.Change(RunChange.ofWaiting(run)));
     }
   }
 

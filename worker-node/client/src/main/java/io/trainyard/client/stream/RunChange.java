@@ -3,6 +3,7 @@ package io.trainyard.client.stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -24,4 +25,10 @@ public record RunChange(
     @Nullable String worker,
     @Nullable Long resumedFrom,
     @Nullable Instant since,
-    @Nullable RunError error) {}
+    @Nullable RunError error) {
+  /** For a run that waits for another reason than before. */
+  public static RunChange ofWaiting(RunView run) {
+    return new RunChange(
+        run.runId(), run.state(), run.reason(), run.attempt(), null, null, null, null);
+  }
+}

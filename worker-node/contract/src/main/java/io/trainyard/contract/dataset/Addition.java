@@ -20,4 +20,9 @@ public record Addition(
     @Nullable String item,
     @Nullable Map<String, String> cells,
     @Nullable List<List<Double>> values,
-    @Nullable String label) {}
+    @Nullable String label) {
+  /** All items of a file, with the labels that it has. */
+  public static Addition ofFile(int part) {
+    return new Addition(part, null, null, null, null);
+  }
+}

@@ -7,7 +7,6 @@ import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.TimeStep;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,16 +89,6 @@ public record ForecastPreparation(
   @Override
   public FolderUse folderUse() {
     return FolderUse.NONE;
-  }
-
-  @Override
-  public List<TextColumn> texts() {
-    return List.of();
-  }
-
-  @Override
-  public Optional<TablePreparation> textFileTable() {
-    return Optional.empty();
   }
 
   @Override

@@ -19,6 +19,11 @@ public record ItemFilter(
 
   public static final ItemFilter ALL = new ItemFilter(null, null, null, null, null);
 
+  /** The items with the answers of a model. */
+  public static ItemFilter ofModel(@Nullable String model, @Nullable Only only) {
+    return new ItemFilter(null, null, model, null, only);
+  }
+
   /** Both begin with the most doubtful label. */
   public enum Only {
     /** The doubtful labels, and then the other wrong answers. */

@@ -94,6 +94,11 @@ public record ItemSample(
     return new ItemSample(label, null, List.of(), null, null, null, null, null, file);
   }
 
+  /** A recording, with the range of each channel as its values. */
+  public static ItemSample ofRecording(String label, List<String> ranges, RecordingSample sample) {
+    return new ItemSample(label, null, ranges, null, null, null, null, sample);
+  }
+
   public static ItemSample row(String label, List<String> values) {
     return new ItemSample(label, null, values);
   }

@@ -1,9 +1,6 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,26 +61,6 @@ public record PicturePreparation(
   @Override
   public FolderUse folderUse() {
     return FolderUse.ITEM_FILES;
-  }
-
-  @Override
-  public List<TextColumn> texts() {
-    return List.of();
-  }
-
-  @Override
-  public Optional<TablePreparation> textFileTable() {
-    return Optional.empty();
-  }
-
-  @Override
-  public List<String> namingColumns(List<String> answered) {
-    return List.of();
-  }
-
-  @Override
-  public Set<String> timeColumns() {
-    return Set.of();
   }
 
   @Override

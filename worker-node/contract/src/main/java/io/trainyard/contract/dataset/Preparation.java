@@ -88,14 +88,22 @@ public sealed interface Preparation
   FolderUse folderUse();
 
   /** The columns of sentences that the network learns from. */
-  List<TextColumn> texts();
+  default List<TextColumn> texts() {
+    return List.of();
+  }
 
   /** The table of texts, if an item is one text and nothing else, so that a file can be one. */
-  Optional<TablePreparation> textFileTable();
+  default Optional<TablePreparation> textFileTable() {
+    return Optional.empty();
+  }
 
   /** Those columns of a table of answers that tell best which row is which, the best first. */
-  List<String> namingColumns(List<String> answered);
+  default List<String> namingColumns(List<String> answered) {
+    return List.of();
+  }
 
   /** The columns with times that the master writes into a table of answers. */
-  Set<String> timeColumns();
+  default Set<String> timeColumns() {
+    return Set.of();
+  }
 }

@@ -68,6 +68,11 @@ public record SeriesSource(
 
   /** For a form without columns. */
   public static SeriesSource of(Form form) {
-    return new SeriesSource(form, null, null, null, null);
+    return of(form, null);
+  }
+
+  /** For a form whose only column is the label. */
+  public static SeriesSource of(Form form, @Nullable String labelColumn) {
+    return new SeriesSource(form, labelColumn, null, null, null);
   }
 }

@@ -2,7 +2,6 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,21 +56,6 @@ public record SoundPreparation(
   @Override
   public FolderUse folderUse() {
     return FolderUse.WHOLE;
-  }
-
-  @Override
-  public List<TextColumn> texts() {
-    return List.of();
-  }
-
-  @Override
-  public Optional<TablePreparation> textFileTable() {
-    return Optional.empty();
-  }
-
-  @Override
-  public List<String> namingColumns(List<String> answered) {
-    return List.of();
   }
 
   @Override

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,23 +34,10 @@ public record TablePreparation(
     @Nullable NumberLabel numberLabel,
     @Nullable TagLabel tagLabel)
     implements Preparation {
-  public TablePreparation(
-      List<InputColumn> inputs,
-      List<String> columns,
-      boolean header,
-      @Nullable String classColumn,
-      @Nullable String delimiter,
-      @Nullable List<TextColumn> texts,
-      @Nullable NumberLabel numberLabel,
-      @Nullable TagLabel tagLabel) {
-    this.inputs = List.copyOf(inputs);
-    this.columns = List.copyOf(columns);
-    this.header = header;
-    this.classColumn = classColumn;
-    this.delimiter = delimiter;
-    this.texts = texts == null ? List.of() : List.copyOf(texts);
-    this.numberLabel = numberLabel;
-    this.tagLabel = tagLabel;
+  public TablePreparation {
+    inputs = List.copyOf(inputs);
+    columns = List.copyOf(columns);
+    texts = texts == null ? List.of() : List.copyOf(texts);
   }
 
   /** Creates the preparation of a table with classes or a number. */
@@ -158,11 +144,6 @@ public record TablePreparation(
         .filter(answered::contains)
         .distinct()
         .toList();
-  }
-
-  @Override
-  public Set<String> timeColumns() {
-    return Set.of();
   }
 
   @Override

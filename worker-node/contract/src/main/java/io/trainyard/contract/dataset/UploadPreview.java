@@ -76,41 +76,15 @@ public record UploadPreview(
   }
 
   /** {@code tableColumns} is null in the answer of an older master. */
-  public UploadPreview(
-      String kind,
-      List<Integer> itemShape,
-      List<String> columns,
-      long items,
-      long testItems,
-      List<ClassCount> balance,
-      long faults,
-      List<DatasetFault> firstFaults,
-      List<String> warnings,
-      List<ItemSample> samples,
-      @Nullable List<ColumnPreview> tableColumns,
-      @Nullable NumberLabel numberLabel,
-      @Nullable List<DataWarning> dataWarnings,
-      @Nullable Boolean foldsLearnAll,
-      @Nullable Horizon horizon,
-      @Nullable TagLabel tagLabel,
-      @Nullable SeriesPreview series) {
-    this.kind = kind;
-    this.itemShape = List.copyOf(itemShape);
-    this.columns = List.copyOf(columns);
-    this.items = items;
-    this.testItems = testItems;
-    this.balance = List.copyOf(balance);
-    this.faults = faults;
-    this.firstFaults = List.copyOf(firstFaults);
-    this.warnings = List.copyOf(warnings);
-    this.samples = List.copyOf(samples);
-    this.tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
-    this.numberLabel = numberLabel;
-    this.dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
-    this.foldsLearnAll = foldsLearnAll;
-    this.horizon = horizon;
-    this.tagLabel = tagLabel;
-    this.series = series;
+  public UploadPreview {
+    itemShape = List.copyOf(itemShape);
+    columns = List.copyOf(columns);
+    balance = List.copyOf(balance);
+    firstFaults = List.copyOf(firstFaults);
+    warnings = List.copyOf(warnings);
+    samples = List.copyOf(samples);
+    tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
+    dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
   }
 
   /** Creates a preview without a sample of series. */

@@ -247,6 +247,10 @@ public sealed interface JournalEvent {
       tags = tags == null ? null : List.copyOf(tags);
     }
 
+    public static Annotated ofThreshold(String runId, double threshold) {
+      return new Annotated(runId, null, null, null, null, threshold);
+    }
+
     /** Leaves the threshold unchanged. */
     public Annotated(
         String runId,

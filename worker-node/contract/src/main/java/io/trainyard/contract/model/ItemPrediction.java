@@ -58,6 +58,11 @@ public record ItemPrediction(
     this(item, classes, picture, error, null, null, null, null);
   }
 
+  /** The prediction of a number, without remarks. */
+  public static ItemPrediction ofNumber(String item, PredictedNumber number) {
+    return new ItemPrediction(item, List.of(), null, null, number, null, null, null);
+  }
+
   /** Why the item is unfamiliar, then the notes. */
   public List<String> remarks() {
     return Remarks.sentences(unfamiliar, unfamiliarCells, notes);

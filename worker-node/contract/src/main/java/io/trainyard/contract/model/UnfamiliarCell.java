@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 public record UnfamiliarCell(
     String column, @Nullable String value, @Nullable String lowest, @Nullable String highest) {
 
+  /** A word that the training data did not have in this column. */
+  public static UnfamiliarCell ofWord(String column) {
+    return new UnfamiliarCell(column, null, null, null);
+  }
+
   /** Such as "length 5000; trained on 0.7 to 6.4". */
   public String reason() {
     return ItemSentences.PLAIN.unfamiliarCell(column, value, lowest, highest);

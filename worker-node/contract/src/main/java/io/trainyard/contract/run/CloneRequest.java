@@ -64,6 +64,11 @@ public record CloneRequest(
         Map.of());
   }
 
+  /** The same settings on another dataset. Without a name, the run's own is kept. */
+  public static CloneRequest ofDataset(String dataset, @Nullable String name) {
+    return new CloneRequest(null, dataset, null, null, null, null, null, name, null, null);
+  }
+
   /** The requested model type, or that of the existing run. Throws UNKNOWN_MODEL_TYPE. */
   public ModelType modelOr(ModelType parents) {
     if (model == null) {

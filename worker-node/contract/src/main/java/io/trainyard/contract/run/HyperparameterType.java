@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import io.trainyard.contract.codec.Words;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,7 @@ public sealed interface HyperparameterType<T> {
 
     @Override
     public String toText(Double value) {
-      return java.math.BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+      return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -90,11 +91,7 @@ public record Hyperparameters(
           case PICTURES, TEXTS -> HeadDefaults.of(dataset);
           case SERIES, SOUNDS -> defaultsOf(ModelType.MLP, dataset);
         };
-    Map<String, Object> named =
-        HyperparameterValidation.merged(
-            usual.additional, Map.of(HyperparameterCatalog.ENCODER.key(), encoder.key()));
-    return new Hyperparameters(
-        usual.epochs, usual.batchSize, usual.learningRate, usual.seed, named);
+    return usual.with(HyperparameterCatalog.ENCODER, encoder.key());
   }
 
   /** A learning rate with which a model safely learns items of a shape. */
@@ -127,5 +124,19 @@ public record Hyperparameters(
   /** A copy with another learning rate. */
   public Hyperparameters withLearningRate(double other) {
     return new Hyperparameters(epochs, batchSize, other, seed, additional);
+  }
+
+  /** A copy with another value of an additional hyperparameter. */
+  public <T> Hyperparameters with(HyperparameterDefinition<T> hyperparameter, T value) {
+    Map<String, Object> all =
+        HyperparameterValidation.merged(additional, Map.of(hyperparameter.key(), value));
+    return new Hyperparameters(epochs, batchSize, learningRate, seed, all);
+  }
+
+  /** A copy that leaves an additional hyperparameter to the model type's default. */
+  public Hyperparameters without(HyperparameterDefinition<?> hyperparameter) {
+    Map<String, Object> others = new HashMap<>(additional);
+    others.remove(hyperparameter.key());
+    return new Hyperparameters(epochs, batchSize, learningRate, seed, others);
   }
 }

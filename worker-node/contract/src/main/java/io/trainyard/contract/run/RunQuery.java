@@ -66,7 +66,12 @@ public record RunQuery(
 
   /** All runs including archived ones, newest first. */
   public static RunQuery all(int limit) {
-    return new RunQuery(null, null, null, null, Archived.ALL, Sort.NEWEST, limit, 0);
+    return all(Sort.NEWEST, limit, 0);
+  }
+
+  /** A page of all runs including archived ones. */
+  public static RunQuery all(Sort sort, int limit, int offset) {
+    return new RunQuery(null, null, null, null, Archived.ALL, sort, limit, offset);
   }
 
   /** A copy that matches only this state; null matches all. */

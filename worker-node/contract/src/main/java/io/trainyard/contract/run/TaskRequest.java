@@ -61,6 +61,41 @@ public record TaskRequest(
     this(dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, Map.of());
   }
 
+  /** A request that leaves all but the dataset to the defaults. */
+  public static TaskRequest ofDataset(String dataset) {
+    return new TaskRequest(dataset, null, null, null, null, null, null, null, null);
+  }
+
+  public TaskRequest withEpochs(@Nullable Integer other) {
+    return new TaskRequest(
+        dataset, other, batchSize, learningRate, seed, workers, name, tags, priority, additional);
+  }
+
+  public TaskRequest withSeed(@Nullable Long other) {
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, other, workers, name, tags, priority, additional);
+  }
+
+  public TaskRequest withWorkers(@Nullable Integer other) {
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, seed, other, name, tags, priority, additional);
+  }
+
+  public TaskRequest withName(@Nullable String other) {
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, seed, workers, other, tags, priority, additional);
+  }
+
+  public TaskRequest withTags(List<String> other) {
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, seed, workers, name, other, priority, additional);
+  }
+
+  public TaskRequest withAdditional(Map<String, Object> other) {
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, other);
+  }
+
   /**
    * Fills in the defaults of the model type, which suit MNIST. Throws a problem that names an
    * invalid field.
@@ -86,7 +121,9 @@ public record TaskRequest(
     String wanted = datasetOrDefault();
     String label =
         name == null ? null : RunFieldLimits.line("name", name, RunFieldLimits.MAX_NAME_LENGTH);
-    checkPriority();
+    if (priority != null) {
+      RunFieldLimits.priority(priority);
+    }
     checkWorkers(settings.batchSize());
     return new RunSpec(
         model,
@@ -108,8 +145,7 @@ public record TaskRequest(
   public TaskRequest without(HyperparameterDefinition<?> hyperparameter) {
     Map<String, Object> others = new HashMap<>(additional);
     others.remove(hyperparameter.key());
-    return new TaskRequest(
-        dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, others);
+    return withAdditional(others);
   }
 
   private void checkWorkers(int batch) {
@@ -123,12 +159,6 @@ public record TaskRequest(
               + ", not "
               + workers
               + ".");
-    }
-  }
-
-  private void checkPriority() {
-    if (priority != null) {
-      RunFieldLimits.priority(priority);
     }
   }
 }

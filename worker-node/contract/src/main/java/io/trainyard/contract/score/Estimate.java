@@ -53,22 +53,6 @@ public record Estimate(
     }
   }
 
-  /** An estimate that says nothing about a rare class. */
-  public Estimate(
-      String metric,
-      double value,
-      double low,
-      double high,
-      double baseline,
-      long items,
-      @Nullable Double rmse,
-      @Nullable Double r2,
-      @Nullable ForecastSpan span,
-      @Nullable TagRates tags,
-      @Nullable ChangedScore changed) {
-    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, null);
-  }
-
   /** An estimate that no change of the data has flattered. */
   public Estimate(
       String metric,
@@ -81,7 +65,7 @@ public record Estimate(
       @Nullable Double r2,
       @Nullable ForecastSpan span,
       @Nullable TagRates tags) {
-    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, null);
+    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, null, null);
   }
 
   /** An estimate that is not of tags. */
@@ -112,7 +96,8 @@ public record Estimate(
   }
 
   public Estimate withTags(@Nullable TagRates rates) {
-    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, rates, changed);
+    return new Estimate(
+        metric, value, low, high, baseline, items, rmse, r2, span, rates, changed, null);
   }
 
   public Estimate withRare(@Nullable RareClass found) {
@@ -135,7 +120,8 @@ public record Estimate(
             r2,
             span,
             cautious.tags,
-            new ChangedScore(value, low, high, baseline))
+            new ChangedScore(value, low, high, baseline),
+            /* rare= */ null)
         : this;
   }
 

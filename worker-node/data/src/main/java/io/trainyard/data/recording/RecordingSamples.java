@@ -53,7 +53,7 @@ final class RecordingSamples {
                         + " to "
                         + Words.number(Collections.max(points), DIGITS))
             .toList();
-    return new ItemSample(label, null, ranges, null, null, null, null, recording);
+    return ItemSample.ofRecording(label, ranges, recording);
   }
 
   static List<ItemSample> pick(RecordingItems items, List<String> classes) throws IOException {

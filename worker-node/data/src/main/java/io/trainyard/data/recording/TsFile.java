@@ -48,7 +48,7 @@ public final class TsFile implements TrackFile {
   @Override
   public void read(TrackSink sink) throws IOException {
     String kind = NUMBERS.matcher(text.head()).find() ? Labels.NUMBER : Labels.CLASS;
-    SeriesSource source = new SeriesSource(Form.TS, kind, null, null, null);
+    SeriesSource source = SeriesSource.of(Form.TS, kind);
     try (Reader in = new BufferedReader(text.reader())) {
       long recordings = 0;
       for (long number = 1; readLine(in, number); number++) {

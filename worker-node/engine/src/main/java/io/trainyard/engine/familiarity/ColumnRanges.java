@@ -99,7 +99,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
             text(number, value),
             text(number, lowest[column]),
             text(number, highest[column]))
-        : new UnfamiliarCell(input.name(), null, null, null);
+        : UnfamiliarCell.ofWord(input.name());
   }
 
   /** Without the digits that only come from rounding to a float. */

@@ -15,9 +15,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.folds.FoldLearner;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Decides whether a run on a dataset gets folds, and checks those that a user asks for. */
 record FoldChoice(TrainingData data) {
@@ -68,14 +66,8 @@ record FoldChoice(TrainingData data) {
   /** The same choice with one more setting, and the reason for it. */
   static <T> Recommendation with(
       Recommendation chosen, HyperparameterDefinition<T> setting, T value, CodedReason why) {
-    Hyperparameters was = chosen.hyperparameters();
-    Map<String, Object> additional = new HashMap<>(was.additional());
-    additional.put(setting.key(), value);
     return new Recommendation(
-            chosen.model(),
-            new Hyperparameters(
-                was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
-            chosen.choice())
+            chosen.model(), chosen.hyperparameters().with(setting, value), chosen.choice())
         .because(why);
   }
 

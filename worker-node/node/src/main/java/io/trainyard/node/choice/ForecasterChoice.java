@@ -9,7 +9,7 @@ import io.trainyard.contract.run.Recommendation;
 import java.util.Optional;
 
 /** Decides whether a pretrained model forecasts beside the network, which stays as it is. */
-record ForecasterChoice(TrainingData data, ClusterMeans cluster) {
+record ForecasterChoice(TrainingData data, ClusterResources cluster) {
   Recommendation addTo(Recommendation chosen, Optional<Encoder> advised, GivenSettings given) {
     Optional<Encoder> wanted = given.encoder().filter(Encoder::forecasts);
     if (wanted.isPresent()) {

@@ -26,16 +26,18 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
   }
 
   public static GivenSettings of(SearchRequest request) {
-    Map<String, Object> all = new HashMap<>(request.common().additional());
+    return ofTrials(request.common(), request.space());
+  }
+
+  static GivenSettings ofTrials(TaskRequest common, Map<String, String> space) {
+    Map<String, Object> all = new HashMap<>(common.additional());
     // With folds, a search would try a fifth of the settings in the same time.
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     // Trees would be the same in each trial.
     all.putIfAbsent(HyperparameterCatalog.TREES.key(), false);
-    request
-        .space()
-        .forEach(
-            (name, range) ->
-                HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
+    space.forEach(
+        (name, range) ->
+            HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
     return new GivenSettings(all, true);
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses the model type, the encoder and the defaults for one dataset, and says why. */
-record ModelChooser(TrainingData data, ClusterMeans cluster) {
+record ModelChooser(TrainingData data, ClusterResources cluster) {
   /** Below this side, an encoder is clearly less accurate than it could be. */
   private static final int ENOUGH_PIXELS = 128;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Completes what a user has asked for with what suits the dataset. Safe for use by any thread. */
-public record RunSettings(ClusterMeans cluster) {
+public record RunSettings(ClusterResources cluster) {
   /** The defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);

@@ -15,8 +15,6 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** A stored dataset, as far as the settings of its runs depend on it. */
@@ -27,11 +25,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
       return Hyperparameters.defaultsOf(model, view);
     }
     // Hashed words are an embedding, too.
-    Hyperparameters head = defaults(Encoder.MINILM);
-    Map<String, Object> others = new HashMap<>(head.additional());
-    others.remove(HyperparameterCatalog.ENCODER.key());
-    return new Hyperparameters(
-        head.epochs(), head.batchSize(), head.learningRate(), head.seed(), others);
+    return defaults(Encoder.MINILM).without(HyperparameterCatalog.ENCODER);
   }
 
   /** The same if the user may have asked for a recipe. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Estimates how long runs take, from the operations that their networks need. */
-record TrainingTime(TrainingData data, ClusterMeans cluster) {
+record TrainingTime(TrainingData data, ClusterResources cluster) {
   /** What one thread computes in each second. */
   private static final double OPERATIONS = 50e9;
 

@@ -104,8 +104,8 @@ public final class DatasetPacker {
     for (Split split : Split.values()) {
       packer.add(order.source(split), order.indices(split));
     }
-    StoredGroups groups = ItemNotes.storeGroups(order, writer::add);
-    StoredOrigins origins = ItemNotes.storeOrigins(order, writer::add);
+    StoredGroups groups = ItemMetadata.storeGroups(order, writer::add);
+    StoredOrigins origins = ItemMetadata.storeOrigins(order, writer::add);
     List<BlobRecord> records = writer.awaitAll();
     return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
   }
@@ -119,7 +119,7 @@ public final class DatasetPacker {
             .toList();
     try {
       return new PackedDataset(
-          manifest(input, splits, ItemNotes.storeGroups(order, blob -> {}), null), List.of());
+          manifest(input, splits, ItemMetadata.storeGroups(order, blob -> {}), null), List.of());
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);
     }

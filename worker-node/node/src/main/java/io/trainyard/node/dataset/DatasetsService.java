@@ -314,8 +314,8 @@ public final class DatasetsService implements Datasets {
   public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
     String id = catalog.find(ref).id();
     DatasetManifest manifest = catalog.manifest(id);
-    AskedItems items =
-        new AskedItems(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
+    ItemLookup items =
+        new ItemLookup(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
     try {
       return new SampleList(id, DataKinds.of(manifest).columns(), items.at(positions, pictureSide));
     } catch (IOException e) {

@@ -96,7 +96,7 @@ public record ImportableDataset(
 
   private static void checkNotes(DatasetManifest manifest, ChunkReader blobs) throws IOException {
     try {
-      ItemNotes.verify(
+      ItemMetadata.verify(
           manifest,
           id -> {
             try {

@@ -110,7 +110,7 @@ public final class StoredItems {
   }
 
   public ItemGroups groups() {
-    return ItemNotes.groups(manifest, blobs);
+    return ItemMetadata.groups(manifest, blobs);
   }
 
   /** In the order in which the origins are stored. Does nothing if there are none. */

@@ -138,7 +138,7 @@ public final class EncodedDataset implements SharedJobs {
             .toList();
     Embedder loaded = embedder(step);
     var unused =
-        SteppedWork.map(
+        StoppableWork.map(
             portions.size(), loaded.mostAtOnce(), step, i -> encode(portions.get(i), loaded));
   }
 

@@ -53,7 +53,7 @@ final class RawItems {
     List<ChunkSource> from =
         jobs.stream().map(job -> sources.computeIfAbsent(job.split(), splits)).toList();
     List<Chunk> chunks =
-        SteppedWork.map(
+        StoppableWork.map(
             jobs.size(), READS_AT_ONCE, step, i -> load(from.get(i), jobs.get(i).chunk()));
     for (int i = 0; i < jobs.size(); i++) {
       held.put(jobs.get(i).key().chunkId(), new Held(chunks.get(i), from.get(i)));

@@ -15,7 +15,6 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Score;
@@ -27,9 +26,7 @@ import io.trainyard.node.service.Models;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -136,8 +133,7 @@ public final class ModelService implements Models {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "threshold", "Only a model of two classes has a threshold.");
     }
-    return appendAndView(
-        run, new Annotated(run.id(), null, null, null, null, threshold.threshold()));
+    return appendAndView(run, Annotated.ofThreshold(run.id(), threshold.threshold()));
   }
 
   private ModelView appendAndView(Run run, RunEvent event) {
@@ -196,13 +192,6 @@ public final class ModelService implements Models {
     return ((RunPhase.Succeeded) run.phase()).result();
   }
 
-  private static Hyperparameters withoutTrees(Hyperparameters asked) {
-    Map<String, Object> additional = new HashMap<>(asked.additional());
-    additional.remove(HyperparameterCatalog.TREES.key());
-    return new Hyperparameters(
-        asked.epochs(), asked.batchSize(), asked.learningRate(), asked.seed(), additional);
-  }
-
   private static ModelView view(Run run, RunRegistry registry) {
     RunResult result = resultOf(run);
     return new ModelView(
@@ -213,7 +202,7 @@ public final class ModelService implements Models {
         run.datasetId() == null ? "" : run.datasetId(),
         run.spec().dataset(),
         result.lacksTrees()
-            ? withoutTrees(run.spec().hyperparameters())
+            ? run.spec().hyperparameters().without(HyperparameterCatalog.TREES)
             : run.spec().hyperparameters(),
         result.epochs(),
         result.testAccuracy(),

@@ -21,9 +21,9 @@ import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.node.choice.DatasetCompatibility;
-import io.trainyard.node.choice.FinalChoice;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.RunSettings;
+import io.trainyard.node.choice.SearchFinalChoice;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EventDecision;
@@ -106,7 +106,9 @@ public final class SearchService implements Searches {
     Optional<TrainingData> dataset = datasets.find(request.dataset(), /* needed= */ true);
     SearchSpec spec = check(request, dataset);
     SearchFinal last =
-        dataset.flatMap(known -> new FinalChoice(settings, known).of(request, spec)).orElse(null);
+        dataset
+            .flatMap(known -> new SearchFinalChoice(settings, known).of(request, spec))
+            .orElse(null);
     if (spec.run().name() != null) {
       return append(new SearchSubmitted(id, spec, hash, last)).registry();
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ForecasterChoiceTest {
   private static final TrainingData SALES = ExampleData.forecast();
 
-  private final FakeMeans cluster = new FakeMeans();
+  private final FakeResources cluster = new FakeResources();
 
   private RunSpec run(TrainingData data, Map<String, Object> given) {
     TaskRequest request =
@@ -50,7 +50,7 @@ class ForecasterChoiceTest {
     SearchRequest search =
         new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, common);
     RunSpec trial = cluster.settings().complete(null, common, GivenSettings.of(search), SALES);
-    return new FinalChoice(cluster.settings(), SALES)
+    return new SearchFinalChoice(cluster.settings(), SALES)
         .of(search, search.toSpec(trial, SALES.view().id()))
         .flatMap(last -> Encoder.of(last.defaultRun().hyperparameters()));
   }

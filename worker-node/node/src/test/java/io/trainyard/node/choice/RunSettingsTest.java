@@ -12,7 +12,7 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchRequest;
-import io.trainyard.node.master.PlannedMeans;
+import io.trainyard.node.master.OnDemandResources;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunSettingsTest {
   private static final TrainingData PHOTOS = ExampleData.pictures(150, 224, 3);
 
-  private final FakeMeans cluster = new FakeMeans();
+  private final FakeResources cluster = new FakeResources();
 
   private RunSpec run(@Nullable ModelType model, TrainingData data, Map<String, Object> given) {
     TaskRequest request =
@@ -219,12 +219,12 @@ class RunSettingsTest {
     TrainingData photos = ExampleData.pictures(2000, 224, 3);
     TaskRequest request =
         new TaskRequest("data", null, null, null, null, null, null, null, null, Map.of());
-    FakeMeans now = new FakeMeans();
+    FakeResources now = new FakeResources();
     now.workers = workersUp;
     now.threads = workersUp == 0 ? ClusterThreads.of(List.of()) : cluster.threads;
 
     RunSpec planned =
-        new RunSettings(new PlannedMeans(now, 2))
+        new RunSettings(new OnDemandResources(now, 2))
             .complete(null, request, GivenSettings.of(request), photos);
 
     assertThat(kind(planned)).isEqualTo("dinov2-small");

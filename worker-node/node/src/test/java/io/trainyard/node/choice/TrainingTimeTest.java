@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TrainingTimeTest {
   private static ExpectedTimes of(TrainingData data) {
-    return Objects.requireNonNull(new RunSettings(new FakeMeans()).defaults(data).expected());
+    return Objects.requireNonNull(new RunSettings(new FakeResources()).defaults(data).expected());
   }
 
   @Test
@@ -26,7 +26,7 @@ class TrainingTimeTest {
   @Test
   void threadsShortenTheTimeAndFurtherWorkersOnThemDoNot() {
     TrainingData photos = ExampleData.pictures(2000, 224, 3);
-    FakeMeans cluster = new FakeMeans();
+    FakeResources cluster = new FakeResources();
     cluster.workers = 4;
     assertThat(cluster.settings().defaults(photos).expected()).isEqualTo(of(photos));
 

@@ -129,7 +129,7 @@ class DatasetPackerTest {
 
   private List<ItemSample> items(DatasetManifest manifest, Split split) throws IOException {
     long items = SplitChunks.of(manifest, split).split().items();
-    return new AskedItems(manifest, split, this::get)
+    return new ItemLookup(manifest, split, this::get)
         .at(LongStream.range(0, items).boxed().toList(), 256);
   }
 
@@ -158,7 +158,7 @@ class DatasetPackerTest {
   @Test
   void eachRowKeepsItsLineItsCellsAndItsGroup() throws IOException {
     DatasetManifest manifest = patients(Map.of("label", "state"));
-    ItemGroups groups = ItemNotes.groups(manifest, this::get);
+    ItemGroups groups = ItemMetadata.groups(manifest, this::get);
     List<String> lines = PATIENTS.lines().toList();
 
     Set<String> places = new HashSet<>();
@@ -182,7 +182,7 @@ class DatasetPackerTest {
   @Test
   void theGroupsOfASplitByTimeRiseWithIt() throws IOException {
     DatasetManifest manifest = patients(Map.of("label", "state", "split", "time"));
-    ItemGroups groups = ItemNotes.groups(manifest, this::get);
+    ItemGroups groups = ItemMetadata.groups(manifest, this::get);
     List<ItemSample> items = items(manifest, Split.TRAINING);
 
     Map<Integer, String> days = new TreeMap<>();
@@ -269,7 +269,7 @@ class DatasetPackerTest {
 
   @Test
   void refusesAPositionBeyondTheSplit() throws IOException {
-    AskedItems items = new AskedItems(patients(Map.of("label", "state")), Split.TEST, this::get);
+    ItemLookup items = new ItemLookup(patients(Map.of("label", "state")), Split.TEST, this::get);
 
     assertThatThrownBy(() -> items.at(List.of(0L, 120L), 256)).hasMessageEndingWith("no item 120.");
   }
@@ -285,7 +285,7 @@ class DatasetPackerTest {
             new StoredOrigins.Page(
                 put("x\n".repeat(120).getBytes(StandardCharsets.UTF_8)).id(), 120));
 
-    ItemNotes.verify(manifest, this::get);
+    ItemMetadata.verify(manifest, this::get);
     for (DatasetManifest broken :
         List.of(
             with(manifest, new StoredGroups(99, false, groups.blobs()), null),
@@ -294,7 +294,7 @@ class DatasetPackerTest {
             with(manifest, null, new StoredOrigins(List.of(), origins.pages(), tooLarge)),
             with(manifest, null, new StoredOrigins(List.of(), List.of(), origins.order())),
             with(manifest, null, new StoredOrigins(List.of(), noOrigins, origins.order())))) {
-      assertThatThrownBy(() -> ItemNotes.verify(broken, this::get))
+      assertThatThrownBy(() -> ItemMetadata.verify(broken, this::get))
           .isInstanceOf(CorruptChunkException.class);
     }
   }

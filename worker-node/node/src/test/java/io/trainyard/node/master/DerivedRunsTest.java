@@ -32,7 +32,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchSpec;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.search.SearchScenario;
@@ -52,7 +52,7 @@ class DerivedRunsTest {
   private final InMemoryDatasets datasets = new InMemoryDatasets();
   private final ManualTimer timer = new ManualTimer();
   private final SubmissionService submissions =
-      new SubmissionService(journal, datasets, new FakeMeans().settings(), timer);
+      new SubmissionService(journal, datasets, new FakeResources().settings(), timer);
   private final DerivedRuns derivedRuns = new DerivedRuns(datasets);
   private final RunScenario scenario = journal.scenario;
 

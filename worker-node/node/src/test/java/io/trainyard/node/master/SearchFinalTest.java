@@ -22,7 +22,7 @@ import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
@@ -45,7 +45,7 @@ class SearchFinalTest {
   private final InMemoryJournal journal = new InMemoryJournal();
   private final Owner worker = journal.scenario.worker("worker-1");
   private final InMemoryDatasets datasets = new InMemoryDatasets();
-  private final FakeMeans means = new FakeMeans();
+  private final FakeResources means = new FakeResources();
   private final SearchService searches =
       new SearchService(
           journal,

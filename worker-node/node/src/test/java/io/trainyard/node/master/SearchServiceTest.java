@@ -21,7 +21,7 @@ import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.search.SearchLookup;
@@ -41,7 +41,7 @@ class SearchServiceTest {
       new SearchService(
           journal,
           datasets,
-          new FakeMeans().settings(),
+          new FakeResources().settings(),
           (run, registry) -> StateExplanation.of(run),
           run -> journal.append(new Removed(run)).join(),
           Clock.systemUTC());

@@ -16,7 +16,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunViews;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SubmissionServiceTest {
   private final InMemoryJournal journal = new InMemoryJournal();
   private final InMemoryDatasets datasets = new InMemoryDatasets();
-  private final FakeMeans means = new FakeMeans();
+  private final FakeResources means = new FakeResources();
   private final SubmissionService submissions =
       new SubmissionService(journal, datasets, means.settings(), new ManualTimer());
 

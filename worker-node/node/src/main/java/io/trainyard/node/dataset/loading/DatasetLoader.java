@@ -13,7 +13,7 @@ import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
-import io.trainyard.node.dataset.ItemNotes;
+import io.trainyard.node.dataset.ItemMetadata;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.Checksums;
@@ -156,7 +156,7 @@ public final class DatasetLoader implements AutoCloseable {
   /** The groups of a dataset's items. Blocking; throws as {@link #load} does. */
   public ItemGroups groups(DatasetManifest manifest, ChunkReadRetryPolicy retryPolicy) {
     VersionChain version = versions(manifest, retryPolicy);
-    return version.withFoldHistory(ItemNotes.groups(manifest, version.blobs()));
+    return version.withFoldHistory(ItemMetadata.groups(manifest, version.blobs()));
   }
 
   /** The dataset as a version, of which nothing is read yet. */

@@ -92,10 +92,7 @@ final class AdditionReader {
       }
     }
     for (int part = 0; part < files.size(); part++) {
-      addFile(
-          files.get(part),
-          byPart.getOrDefault(part, List.of(new Addition(part, null, null, null, null))),
-          scratch);
+      addFile(files.get(part), byPart.getOrDefault(part, List.of(Addition.ofFile(part))), scratch);
     }
     notes.addAll(preparer.notes());
     if (unlabelled > 0) {

@@ -22,7 +22,7 @@ import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher;
-import io.trainyard.node.dataset.ItemNotes;
+import io.trainyard.node.dataset.ItemMetadata;
 import io.trainyard.node.dataset.ParallelChunkWriter;
 import io.trainyard.node.dataset.SplitPacker;
 import io.trainyard.node.dataset.StoredItems;
@@ -156,7 +156,7 @@ record VersionPacker(
       file.finish();
       return new StoredOrigins(
           old.columns(),
-          ItemNotes.storePages(file, writer::add),
+          ItemMetadata.storePages(file, writer::add),
           store(layout.map(at -> numbers[at], number -> kept[0] + number)));
     }
   }
@@ -216,6 +216,6 @@ record VersionPacker(
   }
 
   private List<String> store(IntStream numbers) {
-    return ItemNotes.store(numbers, writer::add);
+    return ItemMetadata.store(numbers, writer::add);
   }
 }

@@ -88,7 +88,7 @@ public final class AssessmentService implements Assessments {
   @Override
   public ItemList items(String dataset, ItemFilter filter, Page page) throws IOException {
     if (filter.model() == null) {
-      return lister(dataset).page(filter, null, index -> KnownAnswers.NONE, page);
+      return lister(dataset).page(filter, null, index -> HeldOutPredictions.NONE, page);
     }
     Run run = new ModelResolver(registry.get()).runWithModel(filter.model());
     if (!dataset.equals(run.datasetId())) {
@@ -101,7 +101,9 @@ public final class AssessmentService implements Assessments {
         .page(
             filter,
             run.result(),
-            index -> new KnownAnswers(stored(run).assessment(), improvements.answersOf(run), index),
+            index ->
+                new HeldOutPredictions(
+                    stored(run).assessment(), improvements.answersOf(run), index),
             page);
   }
 

@@ -26,13 +26,13 @@ final class ItemLister {
   private final ItemIndex index;
   private final AssessedItemLoader.Items items;
   private @Nullable RunResult model;
-  private KnownAnswers answers = KnownAnswers.NONE;
+  private HeldOutPredictions answers = HeldOutPredictions.NONE;
   private @Nullable ItemFilter filtered;
   private int[] found = {};
 
   /** Reads the answers of a model. */
   interface AnswerReader {
-    KnownAnswers read(ItemIndex items) throws IOException;
+    HeldOutPredictions read(ItemIndex items) throws IOException;
   }
 
   ItemLister(String dataset, VersionChain stored, AssessedItemLoader.Items items) {
@@ -82,7 +82,7 @@ final class ItemLister {
     List<ItemList.Item> all = new ArrayList<>();
     for (int i = 0; i < positions.length; i++) {
       Place place = places.get(i);
-      Optional<KnownAnswers.Answer> answer = answers.at(positions[i]);
+      Optional<HeldOutPredictions.Answer> answer = answers.at(positions[i]);
       all.add(
           new ItemList.Item(
               place.split(),
@@ -90,9 +90,9 @@ final class ItemLister {
               place.item() != null
                   ? place.item()
                   : new ItemSample(index.label(positions[i]), null, null),
-              answer.map(KnownAnswers.Answer::text).orElse(null),
-              answer.map(KnownAnswers.Answer::probability).orElse(null),
-              answer.filter(KnownAnswers.Answer::doubtful).isPresent(),
+              answer.map(HeldOutPredictions.Answer::text).orElse(null),
+              answer.map(HeldOutPredictions.Answer::probability).orElse(null),
+              answer.filter(HeldOutPredictions.Answer::doubtful).isPresent(),
               answer
                   .filter(any -> !brief)
                   .map(one -> loader.similar(one.similar()))

@@ -152,7 +152,7 @@ final class PredictionBatch implements ItemSink {
   private void predict() throws IOException {
     List<StoredNetworks.@Nullable Answer> answers = answers();
     List<Formatted> formatted =
-        ItemPieces.map(entries.size(), i -> format(entries.get(i), answers.get(i)));
+        ParallelItems.map(entries.size(), i -> format(entries.get(i), answers.get(i)));
     for (int i = 0; i < entries.size(); i++) {
       count(entries.get(i), formatted.get(i).prediction());
       formatted.get(i).delivery().run();

@@ -71,7 +71,7 @@ final class StoredNetworks {
     float[][] answers = classify(model, inputs);
     Familiarity test = model.familiarity();
     List<InputColumn> columns = model.provenance().kind().columns();
-    return ItemPieces.map(
+    return ParallelItems.map(
         answers.length,
         i -> new Answer(answers[i], test == null ? null : test.judge(inputs.get(i), columns)));
   }

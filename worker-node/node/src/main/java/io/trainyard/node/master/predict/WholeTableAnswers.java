@@ -93,7 +93,6 @@ final class WholeTableAnswers implements WholeTables.Answers {
 
   @Override
   public void add(List<String> cells, PredictedNumber answer) throws IOException {
-    String name = String.join(" ", cells);
-    receiver.add(cells, new ItemPrediction(name, List.of(), null, null, answer, null, null, null));
+    receiver.add(cells, ItemPrediction.ofNumber(String.join(" ", cells), answer));
   }
 }

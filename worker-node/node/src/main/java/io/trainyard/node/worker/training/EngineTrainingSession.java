@@ -14,7 +14,7 @@ import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.loading.LoadedDataset;
-import io.trainyard.node.dataset.version.FirstLabels;
+import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
@@ -219,7 +219,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                 .withGroups(resources.data().groups(dataset.manifest(), control::retryUntilStop)),
             attemptSpec.steering());
     DataChanges changes =
-        new FirstLabels(resources.data().versions(dataset.manifest(), control::retryUntilStop))
+        new OriginalLabels(resources.data().versions(dataset.manifest(), control::retryUntilStop))
             .changes(attemptSpec.earlier(), control::countStep);
     CheckpointSaver checkpointSaver =
         new CheckpointSaver(

@@ -101,7 +101,9 @@ final class ModelSaver {
                 backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
-    return result.withAssessment(WeakerModel.mark(known, attemptSpec)).withAnswers(answersId);
+    return result
+        .withAssessment(MissingEncoderFinding.mark(known, attemptSpec))
+        .withAnswers(answersId);
   }
 
   /** Version 0.2.0 would refuse a model with one more entry, and a blob of a new kind. */

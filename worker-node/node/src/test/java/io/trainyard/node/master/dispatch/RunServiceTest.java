@@ -18,7 +18,7 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
-import io.trainyard.node.choice.FakeMeans;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.master.InMemoryDatasets;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.master.ManualTimer;
@@ -52,7 +52,8 @@ class RunServiceTest {
   private RunService createService() {
     return new RunService(
         journal,
-        new SubmissionService(journal, new InMemoryDatasets(), new FakeMeans().settings(), timer),
+        new SubmissionService(
+            journal, new InMemoryDatasets(), new FakeResources().settings(), timer),
         workers,
         new WaitReasons(
             ref -> new DatasetReadiness.Answer.Ready(ref),

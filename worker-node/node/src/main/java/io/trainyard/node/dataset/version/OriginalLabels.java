@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out from the oldest stored version how a dataset has been changed. Reads only the chunks of
  * changed items. Blocking; for one thread.
  */
-public final class FirstLabels {
+public final class OriginalLabels {
   private static final double[] UNKNOWN = {};
 
   private final VersionChain now;
@@ -34,7 +34,7 @@ public final class FirstLabels {
   /** The present names of the classes of the oldest version, without those that are gone. */
   private final Map<String, String> names = new HashMap<>();
 
-  public FirstLabels(VersionChain now) {
+  public OriginalLabels(VersionChain now) {
     List<VersionChain> chain = now.newestFirst().toList();
     this.now = now;
     this.oldest = new StoredItems(chain.get(chain.size() - 1).manifest(), now.blobs());

@@ -16,7 +16,7 @@ import io.trainyard.node.worker.AttemptSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class WeakerModelTest {
+class MissingEncoderFindingTest {
   private static final List<Finding> FOUND =
       List.of(
           FindingCode.PRETRAINED_WOULD_HELP.with(Remedy.inspect(), 42, "resnet18"),
@@ -61,6 +61,6 @@ class WeakerModelTest {
             ItemPage.EMPTY,
             ItemPage.EMPTY,
             List.of());
-    return WeakerModel.mark(assessment, attempt).findings();
+    return MissingEncoderFinding.mark(assessment, attempt).findings();
   }
 }

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NeighboursTest {
+class ColocatedWorkersTest {
   @TempDir Path home;
 
-  private Neighbours join(String file, String cluster, String worker) throws IOException {
-    return Neighbours.join(home.resolve(file), cluster, worker);
+  private ColocatedWorkers join(String file, String cluster, String worker) throws IOException {
+    return ColocatedWorkers.join(home.resolve(file), cluster, worker);
   }
 
   @Test
   void workersWithTheSameFileKnowEachOther() throws IOException {
-    Neighbours first = join("threads", "a", "worker-1");
-    Neighbours second = join("threads", "a", "rack/2");
+    ColocatedWorkers first = join("threads", "a", "worker-1");
+    ColocatedWorkers second = join("threads", "a", "rack/2");
     join("other", "a", "worker-3");
 
     assertThat(first.contains("rack/2")).isTrue();

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /** Spreads work over the free threads, while the calling one keeps its claims and can stop. */
-final class SteppedWork {
-  private SteppedWork() {}
+final class StoppableWork {
+  private StoppableWork() {}
 
   /**
    * Returns the results in the order of the pieces.

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a model has said about the items of its dataset, by their positions. Immutable. */
-final class KnownAnswers {
-  static final KnownAnswers NONE = new KnownAnswers();
+final class HeldOutPredictions {
+  static final HeldOutPredictions NONE = new HeldOutPredictions();
 
   /** The doubtful labels, the worst mistakes, and then the other answers. */
   private final Map<Integer, Answer> ranked = new LinkedHashMap<>();
@@ -29,10 +29,10 @@ final class KnownAnswers {
       boolean doubtful,
       List<Place> similar) {}
 
-  private KnownAnswers() {}
+  private HeldOutPredictions() {}
 
   /** Imported and older models have no stored answers, but some in their confusion matrix. */
-  KnownAnswers(Assessment assessment, Optional<ModelAnswers> heldOut, ItemIndex items) {
+  HeldOutPredictions(Assessment assessment, Optional<ModelAnswers> heldOut, ItemIndex items) {
     assessment.doubtfulLabels().items().forEach(one -> add(one, /* doubtful= */ true, items));
     assessment.mistakes().items().forEach(one -> add(one, /* doubtful= */ false, items));
     heldOut.ifPresent(

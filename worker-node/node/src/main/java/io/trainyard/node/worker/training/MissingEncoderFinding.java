@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Marks the result of a run for which the master could not get the encoder that it wanted. */
-final class WeakerModel {
-  private WeakerModel() {}
+final class MissingEncoderFinding {
+  private MissingEncoderFinding() {}
 
   static Assessment mark(Assessment assessment, AttemptSpec attempt) {
     return Optional.ofNullable(attempt.spec().choice())

@@ -7,11 +7,11 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Spreads work of microseconds for each item of a batch over the free threads. */
-final class ItemPieces {
+final class ParallelItems {
   /** With fewer, threads would mostly wait for each other, and small requests would wake them. */
   private static final int ITEMS_PER_PIECE = 8;
 
-  private ItemPieces() {}
+  private ParallelItems() {}
 
   /** Returns the results in the order of the items. */
   static <T> List<T> map(int items, IntFunction<T> work) {

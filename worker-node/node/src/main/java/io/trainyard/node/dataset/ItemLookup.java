@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
  * Shows the items at given positions of a split as the user knows them. Reads each blob once, and
  * holds one of a kind in memory. Blocking.
  */
-record AskedItems(DatasetManifest manifest, Split split, Function<String, byte[]> blobs) {
+record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]> blobs) {
   /** In the order of the positions. Throws INVALID_REQUEST if the split has no such item. */
   List<ItemSample> at(List<Long> positions, int pictureSide) throws IOException {
     SplitChunks chunks = SplitChunks.of(manifest, split);

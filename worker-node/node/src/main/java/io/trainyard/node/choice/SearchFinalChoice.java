@@ -3,7 +3,6 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchFinal;
@@ -19,10 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides how a search on a dataset competes with its default run. */
-public record FinalChoice(RunSettings settings, TrainingData data) {
+public record SearchFinalChoice(RunSettings settings, TrainingData data) {
   /** Empty if the default needs an encoder that is not stored, and that nobody has asked for. */
   public Optional<SearchFinal> of(SearchRequest request, SearchSpec search) {
-    ClusterMeans cluster = settings.cluster();
+    ClusterResources cluster = settings.cluster();
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
     if (!request.leavesModelOpen()
         && !advice.encoders().isEmpty()
@@ -32,8 +31,7 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     TaskRequest plain = plain(advice, request);
     RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.of(plain), data));
     // What trials go without, so that a search tries more of them.
-    GivenSettings ofTrials =
-        GivenSettings.of(new SearchRequest(ModelType.AUTO, Map.of(), null, null, null, plain));
+    GivenSettings ofTrials = GivenSettings.ofTrials(plain, Map.of());
     RunSpec trial = settings.complete(null, plain, ofTrials, data);
     Set<String> additions = new TreeSet<>(usual.hyperparameters().additional().keySet());
     additions.removeAll(trial.hyperparameters().additional().keySet());
@@ -53,7 +51,7 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     boolean without = advice.forecaster().isPresent() && GivenSettings.of(request).wantsNoEncoder();
     Map<String, Object> given =
         without ? Map.of(HyperparameterCatalog.ENCODER.key(), Encoder.NONE) : Map.of();
-    return new TaskRequest(data.view().id(), null, null, null, null, null, null, null, null, given);
+    return TaskRequest.ofDataset(data.view().id()).withAdditional(given);
   }
 
   /** A network can be too large for folds. That is no reason to refuse its search. */

@@ -11,11 +11,11 @@ import java.nio.file.Path;
  * The workers that share their cores with this one, because they name the same threads file. Each
  * leaves an empty file in a folder beside it.
  */
-public final class Neighbours {
+public final class ColocatedWorkers {
   private final Path folder;
   private final String clusterId;
 
-  private Neighbours(Path threadsFile, String clusterId) {
+  private ColocatedWorkers(Path threadsFile, String clusterId) {
     this.folder = threadsFile.resolveSibling(threadsFile.getFileName() + ".workers");
     this.clusterId = clusterId;
   }
@@ -25,9 +25,9 @@ public final class Neighbours {
    *
    * @param clusterId a computer may later join another cluster, whose workers have the same ids
    */
-  public static Neighbours join(Path threadsFile, String clusterId, String workerId)
+  public static ColocatedWorkers join(Path threadsFile, String clusterId, String workerId)
       throws IOException {
-    Neighbours neighbours = new Neighbours(threadsFile, clusterId);
+    ColocatedWorkers neighbours = new ColocatedWorkers(threadsFile, clusterId);
     Files.createDirectories(neighbours.folder);
     Files.write(neighbours.note(workerId), new byte[0]);
     return neighbours;

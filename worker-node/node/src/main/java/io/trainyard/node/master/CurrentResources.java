@@ -2,13 +2,14 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
-import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.service.Encoders;
 import java.util.Optional;
 
 /** The workers and weights that this master knows. */
-public record CurrentMeans(WorkerRegistry registry, Encoders encoders) implements ClusterMeans {
+public record CurrentResources(WorkerRegistry registry, Encoders encoders)
+    implements ClusterResources {
   @Override
   public int workers() {
     return registry.countUp();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A cluster with two free workers and a network, until a test changes it. For one thread. */
-public final class FakeMeans implements ClusterMeans {
+public final class FakeResources implements ClusterResources {
   public final Set<Encoder> stored = EnumSet.noneOf(Encoder.class);
   public boolean offline;
   int workers = 2;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class FirstLabelsTest extends VersionsFixture {
+class OriginalLabelsTest extends VersionsFixture {
   @Test
   void followsLabelsThroughVersionsAndMergedClasses() throws IOException {
     storeAnimals();
@@ -58,6 +58,6 @@ class FirstLabelsTest extends VersionsFixture {
   }
 
   private DataChanges found() {
-    return new FirstLabels(newest()).changes(null, () -> {});
+    return new OriginalLabels(newest()).changes(null, () -> {});
   }
 }

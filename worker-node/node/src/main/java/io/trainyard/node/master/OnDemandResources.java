@@ -1,17 +1,17 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
 import java.util.Optional;
 
 /**
- * The means of a computer whose worker starts only when there is work. They are those of a local
- * cluster on the same computer, so that both choose the same models.
+ * The resources of a computer whose worker starts only when there is work. They are those of a
+ * local cluster on the same computer, so that both choose the same models.
  *
  * @param limit the threads of this computer
  */
-public record PlannedMeans(ClusterMeans current, int limit) implements ClusterMeans {
+public record OnDemandResources(ClusterResources current, int limit) implements ClusterResources {
   private static final int WORKERS_OF_A_LOCAL_CLUSTER = 2;
 
   @Override

@@ -30,11 +30,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Stores and checks what a dataset knows of its items beside the chunks: groups and origins. */
-public final class ItemNotes {
+public final class ItemMetadata {
   /** A table by id then takes 80 MB. */
   private static final int MAX_IDS = 20_000_000;
 
-  private ItemNotes() {}
+  private ItemMetadata() {}
 
   /** Returns null if each item stands alone. */
   static @Nullable StoredGroups storeGroups(StoredOrder order, Consumer<byte[]> blobs)

@@ -4,7 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import java.util.Optional;
 
 /** What the cluster has for a new run at the moment. Blocking; safe for use by any thread. */
-public interface ClusterMeans {
+public interface ClusterResources {
   /** How many workers are up. */
   int workers();
 
