@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /** The published weights of encoders, which a test cluster has to download. */
 public final class RealWeights {
-  private static final String REQUIRED = "TRAINYARD_TEST_REQUIRE_WEIGHTS";
+  static final String REQUIRED = "TRAINYARD_TEST_REQUIRE_WEIGHTS";
 
   private RealWeights() {}
 

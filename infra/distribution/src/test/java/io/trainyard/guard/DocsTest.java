@@ -2,6 +2,7 @@ package io.trainyard.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.Guide;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.metrics.MetricNames;
@@ -86,6 +87,38 @@ class DocsTest {
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
         .map(heading -> heading.replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
         .collect(Collectors.toSet());
+  }
+
+  @Test
+  void theGuidesHaveTheSameHeadingsAndSteps() {
+    for (Guide guide : Guide.values()) {
+      assertThat(guide.find("(?m)^##+ (.+)"))
+          .as(guide.name())
+          .containsExactly(
+              "Lay out the data", "Train", "Read the result", "Predict", "Export", "Read on");
+      assertThat(guide.steps())
+          .as("%s: whether each step shows its output", guide)
+          .extracting(step -> !step.output().isEmpty())
+          .containsExactly(true, true, true, false);
+    }
+  }
+
+  @Test
+  void theGuidesNameOnlyButtonsOfTheWindow() {
+    Pattern text = Pattern.compile("(?m)^[\\w.]+=(.+?)…?$");
+    Pattern bold = Pattern.compile("\\*\\*(.+?)\\*\\*");
+    Set<String> texts =
+        files(ROOT.resolve("desktop-app/src/main/resources"), ".properties").stream()
+            .flatMap(file -> found(file, text).stream())
+            .collect(Collectors.toSet());
+
+    for (Guide guide : Guide.values()) {
+      assertThat(guide.steps().stream().flatMap(step -> bold.matcher(step.window()).results()))
+          .as(guide.name())
+          .isNotEmpty()
+          .extracting(button -> button.group(1))
+          .allMatch(texts::contains);
+    }
   }
 
   @Test

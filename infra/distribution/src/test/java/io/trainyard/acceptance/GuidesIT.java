@@ -1,0 +1,141 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.trainyard.acceptance.Guide.Step;
+import io.trainyard.contract.encoder.Encoder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Does what the guide of each kind of data says, on the command line and in Python. */
+@Tag("long")
+class GuidesIT {
+  private static final Map<Guide, Encoder> ENCODERS =
+      Map.of(
+          Guide.TEXTS, Encoder.MINILM,
+          Guide.PICTURES, Encoder.DINOV2_SMALL,
+          Guide.SOUNDS, Encoder.WHISPER_TINY,
+          Guide.FORECASTS, Encoder.CHRONOS_2);
+  private static final String NAME = "\\b(?:" + String.join("|", GuideInputs.NAMES) + ")\\b";
+
+  private final TestCluster cluster = TestCluster.shared();
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @EnumSource
+  void theCommandsPrintWhatTheGuideShows(Guide guide) throws IOException {
+    prepare(guide);
+
+    for (Step step : guide.steps()) {
+      String printed = run("sh", "-ec", step.command());
+
+      assertHasForm(printed, step.output());
+    }
+
+    assertExported(guide);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void thePythonPrintsTheVerdictThatTheGuideShows(Guide guide) throws IOException {
+    String python = python();
+    prepare(guide);
+    String program =
+        guide.steps().stream()
+            .map(Step::python)
+            .collect(Collectors.joining("\n", "import trainyard\n", ""));
+
+    String printed = run(python, "-c", program);
+
+    assertHasForm(printed, guide.find("(?m)^(Expect .+)").findFirst().orElseThrow());
+    assertExported(guide);
+  }
+
+  /** Sentences also name options, which no step uses. */
+  @Test
+  void everyNamedOptionExists() {
+    String help = run("sh", "-ec", "trainyard train --help; trainyard predict --help");
+
+    for (Guide guide : Guide.values()) {
+      assertThat(guide.find("[` ](--?[a-z][a-z-]*)"))
+          .as(guide.name())
+          .isNotEmpty()
+          .allSatisfy(option -> assertThat(help).containsPattern(" " + option + "[=\\[, ]"));
+    }
+  }
+
+  private void prepare(Guide guide) throws IOException {
+    if (ENCODERS.containsKey(guide)) {
+      RealWeights.assume(cluster, ENCODERS.get(guide));
+    }
+    new GuideInputs(folder).write(guide);
+  }
+
+  private void assertExported(Guide guide) {
+    String file = guide.find("\\| `trainyard .* -o (\\S+)` \\|").findFirst().orElseThrow();
+    assertThat(folder.resolve(file)).isNotEmptyFile();
+  }
+
+  /** The shown lines are printed in their order, but perhaps with other figures and classes. */
+  private static void assertHasForm(String printed, String shown) {
+    List<String> parts =
+        Arrays.stream(shown.split("[\n…]", -1))
+            .map(GuidesIT::form)
+            .filter(part -> !part.isEmpty())
+            .toList();
+    if (!parts.isEmpty()) {
+      assertThat(form(printed)).as(printed).containsSubsequence(parts);
+    }
+  }
+
+  private static String form(String text) {
+    return text.replaceAll("\\d+(?:[.,]\\d+)*", "0")
+        .replaceAll(NAME + "(?:, " + NAME + ")*", "NAME")
+        // A terminal without Unicode gets this as R2.
+        .replace("R²", "R0")
+        .replaceAll("\\s+", " ")
+        .strip();
+  }
+
+  /** It has the libraries of the client. */
+  private static String python() {
+    String cache =
+        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+    Path python = Path.of(cache, "trainyard/client-python/bin/python");
+    assumeTrue(
+        Files.isExecutable(python) || System.getenv(RealWeights.REQUIRED) != null,
+        "The test needs " + python + ", which worker-node/client-python/check installs.");
+    return python.toString();
+  }
+
+  private String run(String... command) {
+    Map<String, String> environment =
+        Map.of(
+            "TRAINYARD_HOME",
+            cluster.home().toString(),
+            "NO_COLOR",
+            "1",
+            "PATH",
+            Path.of("target/trainyard/bin").toAbsolutePath() + ":" + System.getenv("PATH"),
+            "PYTHONPATH",
+            Path.of("../../worker-node/client-python/src").toAbsolutePath().toString(),
+            "PYTHONDONTWRITEBYTECODE",
+            "1");
+    ShellCommand.Result result = ShellCommand.run(folder, environment, List.of(command));
+    assertThat(result.exitCode())
+        .as("%s: %s%s", List.of(command), result.out(), result.err())
+        .isZero();
+    return result.out();
+  }
+}
