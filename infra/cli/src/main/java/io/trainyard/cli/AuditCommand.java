@@ -20,8 +20,8 @@ public final class AuditCommand extends ClusterCommand {
   @Override
   public Integer call() {
     AuditReport report = context.client().cluster().audit(minutes);
-    TerminalOutput commandOutput = context.terminal();
-    commandOutput.printResult(json, report, new AuditText(report).lines(commandOutput.style()));
+    TerminalOutput terminal = context.terminal();
+    terminal.printResult(json, report, new AuditText(report).lines(terminal.style()));
     return report.ok() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 }

@@ -7,11 +7,9 @@ import io.trainyard.cli.model.ModelCommand;
 import io.trainyard.cli.predict.PredictCommand;
 import io.trainyard.cli.predict.ProposeCommand;
 import io.trainyard.cli.run.ArchiveCommand;
-import io.trainyard.cli.run.CancelCommand;
 import io.trainyard.cli.run.LogsCommand;
-import io.trainyard.cli.run.PauseCommand;
 import io.trainyard.cli.run.ReportCommand;
-import io.trainyard.cli.run.ResumeCommand;
+import io.trainyard.cli.run.RunControlCommand;
 import io.trainyard.cli.run.RunListCommand;
 import io.trainyard.cli.run.RunNameCommand;
 import io.trainyard.cli.run.RunNoteCommand;
@@ -27,6 +25,7 @@ import io.trainyard.cli.train.RetryCommand;
 import io.trainyard.cli.train.TrainCommand;
 import io.trainyard.cli.transfer.ExportCommand;
 import io.trainyard.cli.transfer.ImportCommand;
+import io.trainyard.client.RunsClient;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 
@@ -46,9 +45,9 @@ public final class ClientCommands {
         .addSubcommand(new ReportCommand(context))
         .addSubcommand(new CompareCommand(context))
         .addSubcommand(new LogsCommand(context))
-        .addSubcommand(new PauseCommand(context))
-        .addSubcommand(new ResumeCommand(context))
-        .addSubcommand(new CancelCommand(context))
+        .addSubcommand("pause", new RunControlCommand(context, RunsClient::pause))
+        .addSubcommand("resume", new RunControlCommand(context, RunsClient::resume))
+        .addSubcommand("cancel", new RunControlCommand(context, RunsClient::cancel))
         .addSubcommand(new RetryCommand(context))
         .addSubcommand(new ContinueCommand(context))
         .addSubcommand(new CloneCommand(context))

@@ -1,6 +1,9 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.text.Table;
+import java.util.List;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** A command that uses a cluster and can print its result as one JSON object. */
@@ -12,5 +15,21 @@ public abstract class ClusterCommand implements Callable<Integer> {
 
   protected ClusterCommand(CommandContext context) {
     this.context = context;
+  }
+
+  /** Prints the result as JSON or in sentences, and returns the exit code. */
+  protected int answer(Object result, String... sentences) {
+    return answer(result, List.of(sentences));
+  }
+
+  protected int answer(Object result, List<String> sentences) {
+    context.terminal().printSentences(json, result, sentences);
+    return ExitCode.OK;
+  }
+
+  /** The same for a list; the sentence stands in for a table without rows. */
+  protected int answer(Object result, Table table, String empty) {
+    context.terminal().printList(json, result, table, empty);
+    return ExitCode.OK;
   }
 }

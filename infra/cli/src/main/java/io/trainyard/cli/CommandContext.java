@@ -1,11 +1,28 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import java.time.Clock;
+import java.util.stream.Stream;
 
 /** What the commands that use a cluster share. */
 public record CommandContext(TerminalOutput terminal, ClusterAccess cluster, Clock clock) {
   public TrainyardClient client() {
     return cluster.client();
+  }
+
+  /** Starts the cluster if necessary. Beside JSON, its progress goes to the error stream. */
+  public TrainyardClient ensureUp(boolean json) {
+    return cluster.ensureUp(json ? terminal.errorConsole() : terminal.console());
+  }
+
+  public TimeFormat times() {
+    return new TimeFormat(clock);
+  }
+
+  /** The names of the datasets with these references. */
+  public DatasetNames datasetNames(Stream<String> references) {
+    return DatasetNames.load(client().datasets(), references);
   }
 }

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -65,6 +66,13 @@ public record Console(
   /** The Trainyard folder that the environment names. */
   public TrainyardHome ownHome() {
     return TrainyardHome.open(environment);
+  }
+
+  /** The same streams with other variables, for a step that nobody answers or watches. */
+  public Console with(Map<String, String> variables) {
+    Map<String, String> changed = new HashMap<>(environment);
+    changed.putAll(variables);
+    return new Console(changed, writer, errorWriter, input, false);
   }
 
   public void print(String line) {

@@ -16,14 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard desktop}: opens the control center in a separate JVM. */
 @Command(name = "desktop", mixinStandardHelpOptions = true)
-public final class DesktopCommand implements Callable<Integer> {
+public final class DesktopCommand extends ProcessCommand {
   /**
    * Only the quick compiler. The optimizing one delays the first frame and then keeps a core busy
    * for a long time, which costs more frames than its faster code gains.
@@ -41,15 +40,11 @@ public final class DesktopCommand implements Callable<Integer> {
   private static final Duration ARCHIVE_LIMIT = Duration.ofSeconds(5);
   private static final Duration REHEARSAL_LIMIT = Duration.ofMinutes(3);
 
-  private final Console console;
-  private final ChosenCluster cluster;
-
   @Option(names = "--screenshots", paramLabel = "DIR")
   private @Nullable Path screenshots;
 
   public DesktopCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   /** Returns when the window is closed. */

@@ -100,9 +100,8 @@ public final class Main implements Callable<Integer> {
             TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
     ClientCommands.addTo(root, context);
     root.addSubcommand("worker", WorkerCommand.with(console, cluster, context));
-    CommandFailureHandler commandFailureHandler = new CommandFailureHandler(console, cluster);
-    root.setExecutionExceptionHandler(commandFailureHandler)
-        .setParameterExceptionHandler(commandFailureHandler);
+    CommandFailureHandler failures = new CommandFailureHandler(console, cluster);
+    root.setExecutionExceptionHandler(failures).setParameterExceptionHandler(failures);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     return root;
   }

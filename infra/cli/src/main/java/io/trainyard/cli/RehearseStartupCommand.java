@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -161,10 +160,6 @@ public final class RehearseStartupCommand implements Callable<Integer> {
 
   /** A console with its own Trainyard folder and free ports. */
   private Console consoleFor(Path stage) {
-    Map<String, String> environment = new HashMap<>(console.environment());
-    environment.put("TRAINYARD_HOME", stage.toString());
-    environment.put("TRAINYARD_PORTS", "any");
-    return new Console(
-        environment, console.writer(), console.errorWriter(), console.input(), false);
+    return console.with(Map.of("TRAINYARD_HOME", stage.toString(), "TRAINYARD_PORTS", "any"));
   }
 }

@@ -36,6 +36,10 @@ public record TerminalOutput(
     console.writer().println(text);
   }
 
+  public void print(Table table) {
+    table.lines(style).forEach(this::print);
+  }
+
   /**
    * Prints a line, {@link LineWrapper wrapped} to fit the terminal. In a pipe or a file it stays
    * one line.
@@ -49,6 +53,11 @@ public record TerminalOutput(
   /** The lines that {@link #printWrapped} prints. */
   public List<String> wrap(String text, int indent) {
     return interactive ? new LineWrapper(width.getAsInt(), indent).wrap(text) : List.of(text);
+  }
+
+  /** Prints a value after its label, which is padded to this width. */
+  public void printField(String label, int labelWidth, String value) {
+    printWrapped(style.dim(label + " ".repeat(labelWidth - label.length())) + value, labelWidth);
   }
 
   /** Prints a sentence, wrapped to fit the terminal. */

@@ -5,11 +5,11 @@ import io.trainyard.client.TransferProgress;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Shows the progress of an upload or download on a terminal. Thread-safe. */
-public final class TransferProgressLine implements TransferProgress {
+public final class TransferProgressLine implements TransferProgress, AutoCloseable {
   private static final long STEP = 1_000_000;
   private static final int BAR = 24;
 
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final boolean shown;
   private final String activity;
   private final String finalText;
@@ -20,9 +20,9 @@ public final class TransferProgressLine implements TransferProgress {
    * @param finalText shown when the transfer is complete
    */
   public TransferProgressLine(
-      TerminalOutput commandOutput, boolean wanted, String activity, String finalText) {
-    this.commandOutput = commandOutput;
-    this.shown = wanted && commandOutput.interactive();
+      TerminalOutput terminal, boolean wanted, String activity, String finalText) {
+    this.terminal = terminal;
+    this.shown = wanted && terminal.interactive();
     this.activity = activity;
     this.finalText = finalText;
   }
@@ -32,15 +32,14 @@ public final class TransferProgressLine implements TransferProgress {
     if (!shown || (step.getAndSet(done / STEP) == done / STEP && done != total)) {
       return;
     }
-    commandOutput.redraw(
-        total < 0 ? activity + " " + QuantityFormat.bytes(done) : known(done, total));
+    terminal.redraw(total < 0 ? activity + " " + QuantityFormat.bytes(done) : known(done, total));
   }
 
   /** Shows why nothing moves, until something does. */
   public void paused(String why) {
     if (shown) {
       step.set(-1);
-      commandOutput.redraw(activity + ": " + why);
+      terminal.redraw(activity + ": " + why);
     }
   }
 
@@ -59,9 +58,11 @@ public final class TransferProgressLine implements TransferProgress {
             QuantityFormat.bytes(total));
   }
 
-  public void clear() {
+  /** Removes the line. */
+  @Override
+  public void close() {
     if (shown) {
-      commandOutput.redraw("");
+      terminal.redraw("");
     }
   }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Polls for values that no event announces. Thread-safe. */
@@ -51,5 +52,17 @@ public final class Poller implements AutoCloseable {
   @Override
   public void close() {
     executor.shutdownNow();
+  }
+
+  /** Polls a condition; false if it does not become true within the limit. */
+  public boolean becomesTrue(BooleanSupplier condition, Duration pause, Duration limit)
+      throws InterruptedException {
+    CompletableFuture<Boolean> seen =
+        pollUntilPresent(() -> Optional.of(true).filter(yes -> condition.getAsBoolean()), pause);
+    try {
+      return FutureWait.completesWithin(seen, limit);
+    } finally {
+      seen.cancel(false);
+    }
   }
 }

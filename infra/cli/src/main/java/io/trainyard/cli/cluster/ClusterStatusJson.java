@@ -30,38 +30,27 @@ record ClusterStatusJson(
     services = List.copyOf(services);
   }
 
-  static ClusterStatusJson of(Optional<LocalClusterStatus> status, Map<String, String> runs) {
-    return status
-        .map(
-            b ->
-                new ClusterStatusJson(
-                    new Cluster(
-                        b.topology(),
-                        b.phase(),
-                        b.copies(),
-                        b.totalMemory(),
-                        b.move().orElse(null)),
-                    b.services().stream().map(s -> ServiceView.of(s, runs)).toList(),
-                    null,
-                    null))
-        .orElse(new ClusterStatusJson(null, List.of(), null, null));
+  private ClusterStatusJson(@Nullable Cluster cluster, List<ServiceView> services) {
+    this(cluster, services, null, null);
   }
 
-  static ClusterStatusJson of(List<ComposeContainer> composeContainers) {
-    if (composeContainers.isEmpty()) {
-      return new ClusterStatusJson(null, List.of(), null, null);
+  static ClusterStatusJson of(Optional<LocalClusterStatus> status, Map<String, String> runs) {
+    if (status.isEmpty()) {
+      return new ClusterStatusJson(null, List.of());
     }
-    boolean ready = composeContainers.stream().allMatch(ComposeContainer::isReady);
+    LocalClusterStatus now = status.get();
     return new ClusterStatusJson(
         new Cluster(
-            "compose",
-            ready ? LocalClusterPhase.READY : LocalClusterPhase.STARTING,
-            COMPOSE_COPIES,
-            null,
-            null),
-        composeContainers.stream().map(ServiceView::of).toList(),
-        null,
-        null);
+            now.topology(), now.phase(), now.copies(), now.totalMemory(), now.move().orElse(null)),
+        now.services().stream().map(service -> ServiceView.of(service, runs)).toList());
+  }
+
+  static ClusterStatusJson of(List<ComposeContainer> containers) {
+    boolean ready = containers.stream().allMatch(ComposeContainer::isReady);
+    LocalClusterPhase phase = ready ? LocalClusterPhase.READY : LocalClusterPhase.STARTING;
+    return new ClusterStatusJson(
+        containers.isEmpty() ? null : new Cluster("compose", phase, COMPOSE_COPIES, null, null),
+        containers.stream().map(ServiceView::of).toList());
   }
 
   ClusterStatusJson withHealth(Optional<Health> health) {
@@ -103,14 +92,9 @@ record ClusterStatusJson(
       String address,
       String state,
       @Nullable String run) {
-    static ServiceView of(ComposeContainer composeContainer) {
+    static ServiceView of(ComposeContainer container) {
       return new ServiceView(
-          composeContainer.name(),
-          "container",
-          null,
-          composeContainer.address(),
-          composeContainer.state().name(),
-          null);
+          container.name(), "container", null, container.address(), container.state().name(), null);
     }
 
     static ServiceView of(ServiceStatus service, Map<String, String> runs) {

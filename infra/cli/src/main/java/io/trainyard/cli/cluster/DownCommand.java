@@ -2,6 +2,7 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
@@ -13,17 +14,13 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard down}: stops the cluster; its data stays. */
 @Command(name = "down", mixinStandardHelpOptions = true)
-public final class DownCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
+public final class DownCommand extends ProcessCommand {
   @Option(names = "--purge")
   private boolean purge;
 
@@ -34,8 +31,7 @@ public final class DownCommand implements Callable<Integer> {
   private boolean compose;
 
   public DownCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   /** Stops the local cluster, whatever the environment says. */

@@ -19,16 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Opens the running cluster to other computers, and prints the command for the next one. */
-final class JoinCommandPrinter {
+record JoinCommandPrinter(Console console, SupervisorClient supervisor) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
-
-  private final Console console;
-  private final SupervisorClient supervisorClient;
-
-  JoinCommandPrinter(Console console, SupervisorClient supervisorClient) {
-    this.console = console;
-    this.supervisorClient = supervisorClient;
-  }
 
   void print() throws IOException {
     TrainyardHome home = console.home();
@@ -37,7 +29,7 @@ final class JoinCommandPrinter {
             home.localClusterFolder(ClusterFile.read(home.clusterFile()).topology()));
     String password = folder.login().password();
     String fingerprint = ClusterCertificate.of(folder).fingerprint(password);
-    supervisorClient.share();
+    supervisor.share();
     int port = awaitGateway();
     String secret = new GatewayClient("127.0.0.1", port, fingerprint).invite(password);
     List<String> addresses = ComputerAddresses.ofThisComputer();
@@ -62,7 +54,7 @@ final class JoinCommandPrinter {
 
   /** Returns the port of the gateway when it is ready. */
   private int awaitGateway() throws IOException {
-    StatusWatch watch = supervisorClient.watch();
+    StatusWatch watch = supervisor.watch();
     long end = System.nanoTime() + LONGEST.toNanos();
     while (System.nanoTime() < end) {
       Optional<ServiceStatus> gateway =

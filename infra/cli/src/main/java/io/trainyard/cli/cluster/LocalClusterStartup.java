@@ -9,12 +9,7 @@ import java.io.IOException;
 import java.util.Map;
 
 /** Starts the embedded mode or the local cluster, and prints the progress. For one thread. */
-public final class LocalClusterStartup {
-  private final Console console;
-
-  public LocalClusterStartup(Console console) {
-    this.console = console;
-  }
+public record LocalClusterStartup(Console console) {
 
   /**
    * Returns once it is ready, at once if it already was.

@@ -2,6 +2,7 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.UsageException;
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
@@ -21,19 +22,14 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard rotate}: replaces the secrets of the local cluster. */
 @Command(name = "rotate", mixinStandardHelpOptions = true)
-public final class RotateCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
+public final class RotateCommand extends ProcessCommand {
   public RotateCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override

@@ -2,21 +2,17 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard start}: starts what the home has, and returns when it is ready. */
 @Command(name = "start", mixinStandardHelpOptions = true)
-public final class StartCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
+public final class StartCommand extends ProcessCommand {
   public StartCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
 import io.trainyard.cli.LocalClusterAccess;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.contract.cluster.Health;
@@ -18,17 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard status}: shows the services of the cluster. */
 @Command(name = "status", mixinStandardHelpOptions = true)
-public final class StatusCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
+public final class StatusCommand extends ProcessCommand {
   @Option(names = "--json")
   private boolean json;
 
@@ -36,8 +33,7 @@ public final class StatusCommand implements Callable<Integer> {
   private boolean compose;
 
   public StatusCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override

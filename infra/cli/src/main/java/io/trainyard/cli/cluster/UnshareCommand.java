@@ -26,9 +26,9 @@ public final class UnshareCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     LocalSecrets secrets = new LocalSecrets(console.home());
     boolean wasShared = secrets.areShared();
-    SupervisorClient supervisorClient = new SupervisorClient(console.home());
-    if (supervisorClient.process().isPresent()) {
-      supervisorClient.stopSharing();
+    SupervisorClient supervisor = new SupervisorClient(console.home());
+    if (supervisor.process().isPresent()) {
+      supervisor.stopSharing();
     }
     secrets.endSharing();
     console.print("No other computer can use the cluster any more.");

@@ -2,6 +2,7 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.localcluster.LocalClusterException;
@@ -17,18 +18,14 @@ import io.trainyard.localcluster.port.RequestedPorts;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard up}: starts the cluster unless it runs. */
 @Command(name = "up", mixinStandardHelpOptions = true)
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends ProcessCommand {
   private static final String PORTS = "TRAINYARD_PORTS";
-
-  private final Console console;
-  private final ChosenCluster cluster;
 
   @Option(names = "--full")
   private boolean full;
@@ -58,8 +55,7 @@ public final class UpCommand implements Callable<Integer> {
   private boolean compose;
 
   public UpCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override
@@ -74,7 +70,7 @@ public final class UpCommand implements Callable<Integer> {
       return 0;
     }
     TrainyardHome home = console.home();
-    SupervisorClient supervisorClient = new SupervisorClient(home);
+    SupervisorClient supervisor = new SupervisorClient(home);
     SupervisorOptions wanted =
         SupervisorOptions.of(home, topology(), ports())
             .withThreads(threads == null ? null : new ThreadLimit(threads))
@@ -85,7 +81,7 @@ public final class UpCommand implements Callable<Integer> {
               + " cluster of its own, type `trainyard leave` first.");
     }
     Optional<LocalClusterStatus> running =
-        supervisorClient.status().filter(now -> now.phase().isAlive() && wanted.accepts(now));
+        supervisor.status().filter(now -> now.phase().isAlive() && wanted.accepts(now));
     running.ifPresent(this::rejectOtherTopology);
     LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
     boolean found = running.isPresent() || !ready.wasStartedByThisProcess();
@@ -96,10 +92,10 @@ public final class UpCommand implements Callable<Integer> {
     new LocalClusterStatusPrinter(console).print(ready, found);
     OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
     if (share) {
-      new JoinCommandPrinter(console, supervisorClient).print();
+      new JoinCommandPrinter(console, supervisor).print();
     }
     if (!found && !detach) {
-      new RunningClusterPrinter(console, supervisorClient).printUntilClusterEnds(ready);
+      new RunningClusterPrinter(console, supervisor).printUntilClusterEnds(ready);
     }
     return 0;
   }

@@ -5,10 +5,14 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Setting;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.Ranking;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -32,22 +36,43 @@ public final class CompareCommand extends ClusterCommand {
               .formatted(Comparison.FEWEST, Comparison.MOST, ids.size()));
     }
     Comparison comparison = Comparison.of(context.client().runs(), ids);
-    TerminalOutput commandOutput = context.terminal();
+    TerminalOutput terminal = context.terminal();
     DatasetNames datasets =
         json
             ? DatasetNames.NONE
-            : DatasetNames.load(
-                context.client().datasets(),
+            : context.datasetNames(
                 comparison.differing().stream()
                     .filter(setting -> setting.key() == Setting.Key.DATASET)
                     .flatMap(setting -> setting.values().stream()));
     if (!json) {
-      comparison
-          .rankings()
-          .forEach(one -> commandOutput.printWrapped(BestRunSentence.of(one, comparison), 0));
+      comparison.rankings().forEach(one -> terminal.printWrapped(verdict(one, comparison), 0));
     }
-    commandOutput.printResult(
-        json, comparison, new ComparisonText(comparison, datasets).lines(commandOutput.style()));
+    terminal.printResult(
+        json, comparison, new ComparisonText(comparison, datasets).lines(terminal.style()));
     return ExitCode.OK;
+  }
+
+  /** Says which run is best, and whether that may be chance. */
+  private static String verdict(Ranking ranking, Comparison comparison) {
+    String best = name(ranking.best(), comparison);
+    List<String> close = ranking.withinNoise().stream().map(run -> name(run, comparison)).toList();
+    String items = QuantityFormat.count(ranking.best().estimate().items(), "held-out item");
+    return close.isEmpty()
+        ? "On the same %s, run %s is best, by more than noise.".formatted(items, best)
+        : "On the same %s, no run is clearly best: the lead of %s over %s is within the noise."
+            .formatted(items, best, Words.all(close, "and"));
+  }
+
+  /** Runs can share a name. */
+  private static String name(Ranking.Place run, Comparison comparison) {
+    return comparison.outcomes().stream()
+        .filter(one -> one.runId().equals(run.runId()))
+        .flatMap(one -> Stream.ofNullable(one.name()))
+        .filter(
+            name ->
+                comparison.outcomes().stream().filter(one -> name.equals(one.name())).count() == 1)
+        .map(Words::printable)
+        .findFirst()
+        .orElse(run.runId());
   }
 }

@@ -2,7 +2,6 @@ package io.trainyard.cli.compose;
 
 import io.trainyard.cli.Console;
 import io.trainyard.cli.UsageException;
-import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
@@ -18,21 +17,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, stops and inspects the cluster in containers. For one thread. */
-public final class ComposeCluster {
+public record ComposeCluster(Console console) {
   /** docker-compose.yml names these workers; further workers come from scaling a service. */
   private static final int NAMED_WORKERS = 2;
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-  private final Console console;
-
-  public ComposeCluster(Console console) {
-    this.console = console;
-  }
 
   /** The compose folder; it exists whether or not the cluster runs. */
   public ComposeFolder folder() {
@@ -102,14 +96,11 @@ public final class ComposeCluster {
   }
 
   public void print(List<ComposeContainer> composeContainers) {
-    for (ComposeContainer composeContainer : composeContainers) {
+    for (ComposeContainer container : composeContainers) {
       console.print(
           String.format(
                   "  %-28s %-10s %-18s %s",
-                  composeContainer.name(),
-                  composeContainer.state(),
-                  composeContainer.address(),
-                  composeContainer.detail())
+                  container.name(), container.state(), container.address(), container.detail())
               .stripTrailing());
     }
   }
@@ -127,13 +118,8 @@ public final class ComposeCluster {
     console.print("Waiting for the workers ...");
     List<URI> workers = folder().cluster().workers().stream().map(URI::create).toList();
     try (Poller poller = Poller.onDaemonThread()) {
-      boolean ready =
-          FutureWait.completesWithin(
-              poller.pollUntilPresent(
-                  () -> Optional.of(workers).filter(all -> all.stream().allMatch(this::isWorker)),
-                  POLL_INTERVAL),
-              START_TIMEOUT);
-      if (!ready) {
+      BooleanSupplier ready = () -> workers.stream().allMatch(this::isWorker);
+      if (!poller.becomesTrue(ready, POLL_INTERVAL, START_TIMEOUT)) {
         throw new LocalClusterException(
             "The workers do not answer. See `trainyard status --compose` and `docker-compose logs"
                 + " worker-1`.");

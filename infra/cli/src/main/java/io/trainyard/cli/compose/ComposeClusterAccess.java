@@ -9,12 +9,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** Access to the cluster in containers, whose addresses and token are in its compose folder. */
-public final class ComposeClusterAccess implements ClusterAccess {
-  private final Console console;
-
-  public ComposeClusterAccess(Console console) {
-    this.console = console;
-  }
+public record ComposeClusterAccess(Console console) implements ClusterAccess {
 
   @Override
   public TrainyardClient ensureUp(Console progress) {

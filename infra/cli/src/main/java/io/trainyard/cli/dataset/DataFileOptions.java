@@ -3,7 +3,6 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.UsageException;
 import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
-import io.trainyard.contract.error.TrainyardException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,17 +54,13 @@ public final class DataFileOptions {
   }
 
   /**
-   * Checks the file and the options; a UsageException says what is wrong.
+   * Checks the file and the options; an exception says what is wrong.
    *
    * @param name null to name the dataset after the file
    */
   public DataFile of(Path file, @Nullable String name) {
-    try {
-      NewDataset dataset =
-          DatasetFiles.of(name == null ? DatasetFiles.nameOf(file) : name, file, test);
-      return new DataFile(dataset.with(reading.options()), name != null, yes);
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
+    NewDataset dataset =
+        DatasetFiles.of(name == null ? DatasetFiles.nameOf(file) : name, file, test);
+    return new DataFile(dataset.with(reading.options()), name != null, yes);
   }
 }

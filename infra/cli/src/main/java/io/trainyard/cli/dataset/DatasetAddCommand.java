@@ -33,21 +33,20 @@ public final class DatasetAddCommand extends ClusterCommand {
   @Override
   public Integer call() throws InterruptedException {
     NewDataset dataset = files.dataset().with(reading.options());
-    TerminalOutput commandOutput = context.terminal();
-    context.cluster().ensureUp(json ? commandOutput.errorConsole() : commandOutput.console());
+    TerminalOutput terminal = context.terminal();
+    context.ensureUp(json);
     DatasetUploader uploader = new DatasetUploader(context, json);
     StagedUpload staged = uploader.stage(dataset, yes);
     if (!preview && (yes || staged.preview().faults() == 0)) {
       uploader.printSummary(staged);
       StoreAnswer stored = uploader.publish(staged.id(), yes);
-      commandOutput.printSentences(json, stored, DatasetText.stored(stored));
+      terminal.printSentences(json, stored, DatasetText.stored(stored));
       if (!json) {
-        commandOutput.printSentence(nextTraining(stored));
+        terminal.printSentence(nextTraining(stored));
       }
       return ExitCode.OK;
     }
-    commandOutput.printResult(
-        json, staged, UploadPreviewText.of(staged, context.clock(), commandOutput));
+    terminal.printResult(json, staged, UploadPreviewText.of(staged, context.clock(), terminal));
     return preview ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,9 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "change", mixinStandardHelpOptions = true)
 public final class DatasetChangeCommand extends ClusterCommand {
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "DATASET", descriptionKey = "base")
-  private String dataset;
+  private String dataset = "";
 
   @Option(names = "--corrections", paramLabel = "CSV")
   private @Nullable Path corrections;
@@ -61,8 +59,7 @@ public final class DatasetChangeCommand extends ClusterCommand {
     VersionRequest request = changes.request(newest.equals(base.id()) ? null : newest, note);
     checkPlaces(base, request);
     VersionAnswer answer = send(base, request, changes.files());
-    context.terminal().printSentences(json, answer, sentences(answer));
-    return ExitCode.OK;
+    return answer(answer, sentences(answer));
   }
 
   private ChangeList changes(DatasetView base) {
@@ -93,15 +90,12 @@ public final class DatasetChangeCommand extends ClusterCommand {
   }
 
   private VersionAnswer send(DatasetView base, VersionRequest request, List<Path> files) {
-    TransferProgressLine line =
+    try (TransferProgressLine line =
         new TransferProgressLine(
-            context.terminal(), !json, "Uploading", "The master stores the version ...");
-    try {
+            context.terminal(), !json, "Uploading", "The master stores the version ...")) {
       return context.client().datasets().addVersion(base.id(), request, files, line);
     } catch (TrainyardException e) {
       throw e.code() == ErrorCode.VERSION_CONFLICT ? withRemedy(e, base) : e;
-    } finally {
-      line.clear();
     }
   }
 

@@ -3,7 +3,6 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.UsageException;
 import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
-import io.trainyard.contract.error.TrainyardException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,43 +13,31 @@ import picocli.CommandLine.Parameters;
 
 /** The options that name the files of a new dataset. */
 final class DatasetFileOptions {
-  @Option(names = "--name", paramLabel = "NAME", descriptionKey = "dataset-file-options.name")
+  @Option(names = "--name", paramLabel = "NAME", descriptionKey = "files.name")
   private @Nullable String name;
 
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|FOLDER",
-      descriptionKey = "dataset-file-options.file-folder-argument")
+      descriptionKey = "files.file-folder-argument")
   private List<Path> paths = new ArrayList<>();
 
   @Option(
       names = {"--test", "--plan"},
       paramLabel = "FILE|FOLDER",
-      descriptionKey = "dataset-file-options.test")
+      descriptionKey = "files.test")
   private @Nullable Path test;
 
-  @Option(
-      names = "--train-images",
-      paramLabel = "FILE",
-      description = "The IDX file with the training images.")
+  @Option(names = "--train-images", paramLabel = "FILE", descriptionKey = "files.train-images")
   private @Nullable Path trainImages;
 
-  @Option(
-      names = "--train-labels",
-      paramLabel = "FILE",
-      description = "The IDX file with the training labels.")
+  @Option(names = "--train-labels", paramLabel = "FILE", descriptionKey = "files.train-labels")
   private @Nullable Path trainLabels;
 
-  @Option(
-      names = "--test-images",
-      paramLabel = "FILE",
-      description = "The IDX file with the test images.")
+  @Option(names = "--test-images", paramLabel = "FILE", descriptionKey = "files.test-images")
   private @Nullable Path testImages;
 
-  @Option(
-      names = "--test-labels",
-      paramLabel = "FILE",
-      description = "The IDX file with the test labels.")
+  @Option(names = "--test-labels", paramLabel = "FILE", descriptionKey = "files.test-labels")
   private @Nullable Path testLabels;
 
   /** Throws a UsageException if a file is missing or the options do not fit together. */
@@ -62,11 +49,7 @@ final class DatasetFileOptions {
       throw new UsageException(
           "Give either a file or folder, or --train-images and the like, but not both.");
     }
-    try {
-      return paths.size() == 1 ? one(paths.get(0)) : together();
-    } catch (TrainyardException e) {
-      throw new UsageException(String.valueOf(e.getMessage()), e);
-    }
+    return UsageException.ifRefused(() -> paths.size() == 1 ? one(paths.get(0)) : together());
   }
 
   private NewDataset one(Path file) {

@@ -4,11 +4,9 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard dataset list}: lists the datasets. */
 @Command(name = "list", mixinStandardHelpOptions = true)
@@ -21,12 +19,10 @@ public final class DatasetListCommand extends ClusterCommand {
   public Integer call() {
     DatasetList datasets = context.client().datasets().list();
     String empty = "There are no datasets yet. `trainyard dataset mnist` stores MNIST.";
-    context.terminal().printList(json, datasets, table(datasets), empty);
-    return ExitCode.OK;
+    return answer(datasets, table(datasets), empty);
   }
 
   private Table table(DatasetList datasets) {
-    TimeFormat timeFormat = new TimeFormat(context.clock());
     Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">STORED", ">COPIES", "SINCE");
     for (DatasetView dataset : datasets.datasets()) {
       long items = dataset.trainingItems() + dataset.validationItems() + dataset.testItems();
@@ -41,7 +37,7 @@ public final class DatasetListCommand extends ClusterCommand {
               : "number",
           QuantityFormat.bytes(dataset.storedBytes()),
           Integer.toString(dataset.copies()),
-          timeFormat.ago(dataset.storedAt()));
+          context.times().ago(dataset.storedAt()));
     }
     return table;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,154 +19,94 @@ import picocli.CommandLine.Option;
 final class DatasetParsingOptions {
   private static final Map<String, String> DELIMITERS = Map.of("tab", "\t", "blank", " ");
 
-  @Option(
-      names = "--label",
-      paramLabel = "COLUMN",
-      descriptionKey = "dataset-parsing-options.label")
+  @Option(names = "--label", paramLabel = "COLUMN", descriptionKey = "reading.label")
   private @Nullable String label;
 
   @Option(
       names = "--predict",
       paramLabel = "classes|number|tags",
-      descriptionKey = "dataset-parsing-options.predict")
+      descriptionKey = "reading.predict")
   private @Nullable String predict;
 
-  @Option(
-      names = "--tag-separator",
-      paramLabel = "TEXT",
-      descriptionKey = "dataset-parsing-options.tag-separator")
+  @Option(names = "--tag-separator", paramLabel = "TEXT", descriptionKey = "reading.tag-separator")
   private @Nullable String tagSeparator;
 
-  @Option(names = "--merge-classes", descriptionKey = "dataset-parsing-options.merge-classes")
+  @Option(names = "--merge-classes", descriptionKey = "reading.merge-classes")
   private boolean mergeClasses;
 
-  @Option(names = "--header", negatable = true, descriptionKey = "dataset-parsing-options.header")
+  @Option(names = "--header", negatable = true, descriptionKey = "reading.header")
   private @Nullable Boolean header;
 
-  @Option(
-      names = "--delimiter",
-      paramLabel = "CHAR",
-      descriptionKey = "dataset-parsing-options.delimiter")
+  @Option(names = "--delimiter", paramLabel = "CHAR", descriptionKey = "reading.delimiter")
   private @Nullable String delimiter;
 
-  @Option(
-      names = "--column",
-      paramLabel = "NAME=USE",
-      descriptionKey = "dataset-parsing-options.column")
+  @Option(names = "--column", paramLabel = "NAME=USE", descriptionKey = "reading.column")
   private List<String> columns = new ArrayList<>();
 
-  @Option(
-      names = "--decimal",
-      paramLabel = "comma|point",
-      descriptionKey = "dataset-parsing-options.decimal")
+  @Option(names = "--decimal", paramLabel = "comma|point", descriptionKey = "reading.decimal")
   private @Nullable String decimal;
 
-  @Option(
-      names = "--dates",
-      paramLabel = "day-first|month-first",
-      descriptionKey = "dataset-parsing-options.dates")
+  @Option(names = "--dates", paramLabel = "day-first|month-first", descriptionKey = "reading.dates")
   private @Nullable String dates;
 
-  @Option(
-      names = "--as",
-      paramLabel = "series|table",
-      descriptionKey = "dataset-parsing-options.as")
+  @Option(names = "--as", paramLabel = "series|table", descriptionKey = "reading.as")
   private @Nullable String as;
 
-  @Option(
-      names = "--horizon",
-      paramLabel = "STEPS",
-      descriptionKey = "dataset-parsing-options.horizon")
+  @Option(names = "--horizon", paramLabel = "STEPS", descriptionKey = "reading.horizon")
   private @Nullable String horizon;
 
   @Option(
       names = "--every",
       paramLabel = "hour|day|week|month|quarter",
-      descriptionKey = "dataset-parsing-options.every")
+      descriptionKey = "reading.every")
   private @Nullable String every;
 
   @Option(
       names = "--combine",
       paramLabel = "sum|mean|count|last",
-      descriptionKey = "dataset-parsing-options.combine")
+      descriptionKey = "reading.combine")
   private @Nullable String combine;
 
-  @Option(
-      names = "--missing",
-      paramLabel = "zero|unknown",
-      descriptionKey = "dataset-parsing-options.missing")
+  @Option(names = "--missing", paramLabel = "zero|unknown", descriptionKey = "reading.missing")
   private @Nullable String missing;
 
-  @Option(
-      names = "--holidays",
-      paramLabel = "COUNTRY",
-      descriptionKey = "dataset-parsing-options.holidays")
+  @Option(names = "--holidays", paramLabel = "COUNTRY", descriptionKey = "reading.holidays")
   private @Nullable String holidays;
 
-  @Option(
-      names = "--keep-partial",
-      negatable = true,
-      descriptionKey = "dataset-parsing-options.keep-partial")
+  @Option(names = "--keep-partial", negatable = true, descriptionKey = "reading.keep-partial")
   private @Nullable Boolean keepPartial;
 
-  @Option(
-      names = "--id-column",
-      paramLabel = "COLUMN",
-      descriptionKey = "dataset-parsing-options.id-column")
+  @Option(names = "--id-column", paramLabel = "COLUMN", descriptionKey = "reading.id-column")
   private @Nullable String idColumn;
 
-  @Option(
-      names = "--time-column",
-      paramLabel = "COLUMN",
-      descriptionKey = "dataset-parsing-options.time-column")
+  @Option(names = "--time-column", paramLabel = "COLUMN", descriptionKey = "reading.time-column")
   private @Nullable String timeColumn;
 
-  @Option(
-      names = "--window",
-      paramLabel = "ROWS",
-      descriptionKey = "dataset-parsing-options.window")
+  @Option(names = "--window", paramLabel = "ROWS", descriptionKey = "reading.window")
   private @Nullable String window;
 
-  @Option(
-      names = "--stride",
-      paramLabel = "ROWS",
-      descriptionKey = "dataset-parsing-options.stride")
+  @Option(names = "--stride", paramLabel = "ROWS", descriptionKey = "reading.stride")
   private @Nullable String stride;
 
-  @Option(
-      names = "--join-files",
-      negatable = true,
-      descriptionKey = "dataset-parsing-options.join-files")
+  @Option(names = "--join-files", negatable = true, descriptionKey = "reading.join-files")
   private @Nullable Boolean joinFiles;
 
-  @Option(
-      names = "--resize",
-      paramLabel = "ROWSxCOLUMNS",
-      descriptionKey = "dataset-parsing-options.resize")
+  @Option(names = "--resize", paramLabel = "ROWSxCOLUMNS", descriptionKey = "reading.resize")
   private @Nullable String resize;
 
   @Option(names = "--grey", description = "Pictures: convert them to grayscale.")
   private boolean grey;
 
-  @Option(
-      names = "--test-share",
-      paramLabel = "SHARE",
-      descriptionKey = "dataset-parsing-options.test-share")
+  @Option(names = "--test-share", paramLabel = "SHARE", descriptionKey = "reading.test-share")
   private @Nullable String testShare;
 
-  @Option(
-      names = "--group",
-      paramLabel = "COLUMN|none",
-      descriptionKey = "dataset-parsing-options.group")
+  @Option(names = "--group", paramLabel = "COLUMN|none", descriptionKey = "reading.group")
   private @Nullable String group;
 
-  @Option(
-      names = "--split",
-      paramLabel = "random|time",
-      descriptionKey = "dataset-parsing-options.split")
+  @Option(names = "--split", paramLabel = "random|time", descriptionKey = "reading.split")
   private @Nullable String split;
 
-  @Option(names = "--seed", paramLabel = "NUMBER", descriptionKey = "dataset-parsing-options.seed")
+  @Option(names = "--seed", paramLabel = "NUMBER", descriptionKey = "reading.seed")
   private @Nullable String seed;
 
   /** Throws a UsageException that names the invalid option. */
@@ -179,7 +120,7 @@ final class DatasetParsingOptions {
     put(fields, "columnUses", uses.isEmpty() ? null : Json.text(uses));
     put(fields, "decimalComma", choice("--decimal", decimal, "comma", "point"));
     put(fields, "dayFirst", choice("--dates", dates, "day-first", "month-first"));
-    put(fields, "header", header == null ? null : header.toString());
+    put(fields, "header", header);
     put(
         fields,
         "delimiter",
@@ -199,16 +140,20 @@ final class DatasetParsingOptions {
     put(fields, "combine", combine);
     put(fields, "missing", missing);
     put(fields, "holidays", holidays);
-    put(fields, "keepPartial", keepPartial == null ? null : keepPartial.toString());
+    put(fields, "keepPartial", keepPartial);
     put(fields, "idColumn", idColumn);
     put(fields, "timeColumn", timeColumn);
     put(fields, "window", window);
     put(fields, "stride", stride);
-    put(fields, "joinFiles", joinFiles == null ? null : joinFiles.toString());
+    put(fields, "joinFiles", joinFiles);
     try {
       return UploadOptions.of(fields);
     } catch (TrainyardException e) {
-      throw new UsageException("--" + String.valueOf(e.getMessage()).replace("testS", "test-s"), e);
+      // The refusal begins with the field, which the user knows as an option.
+      String field = String.valueOf(e.problem().field());
+      String option = field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+      throw new UsageException(
+          "--" + e.problem().detail().replaceFirst("^" + Pattern.quote(field), option), e);
     }
   }
 
@@ -260,9 +205,9 @@ final class DatasetParsingOptions {
         "%s must be %s or %s, not \"%s\".".formatted(option, first, second, given));
   }
 
-  private static void put(Map<String, String> fields, String name, @Nullable String value) {
+  private static void put(Map<String, String> fields, String name, @Nullable Object value) {
     if (value != null) {
-      fields.put(name, value);
+      fields.put(name, value.toString());
     }
   }
 }

@@ -13,9 +13,8 @@ import picocli.CommandLine.Parameters;
 public final class DatasetRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")
-  private String dataset;
+  private String dataset = "";
 
   public DatasetRemoveCommand(CommandContext context) {
     this.context = context;

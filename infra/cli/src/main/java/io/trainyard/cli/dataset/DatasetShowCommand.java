@@ -2,13 +2,10 @@ package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -16,9 +13,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard dataset show}: shows the details of a dataset. */
 @Command(name = "show", mixinStandardHelpOptions = true)
 public final class DatasetShowCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")
-  private String dataset;
+  private String dataset = "";
 
   public DatasetShowCommand(CommandContext context) {
     super(context);
@@ -42,7 +38,7 @@ public final class DatasetShowCommand extends ClusterCommand {
       line("version", view.versionNumber() + ": " + DatasetText.changes(view));
     }
     line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
-    line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
+    line("stored", context.times().full(view.storedAt()));
     DatasetText.examples(view.kind(), view.items())
         .ifPresentOrElse(examples -> line("items", examples), () -> items(view));
     line(
@@ -89,9 +85,6 @@ public final class DatasetShowCommand extends ClusterCommand {
   }
 
   private void line(String label, String value) {
-    TerminalOutput commandOutput = context.terminal();
-    String padded = String.format(Locale.ROOT, "%-9s", label);
-    commandOutput.printWrapped(
-        commandOutput.style().dim(padded) + Words.safe(value), padded.length());
+    context.terminal().printField(label, UploadSummaryText.LABEL_WIDTH, Words.safe(value));
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.dataset;
 
+import io.trainyard.cli.await.FutureWait;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
@@ -7,8 +8,6 @@ import io.trainyard.contract.error.TrainyardException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -52,30 +51,14 @@ public final class DatasetStoreCall {
     CompletableFuture<StoreAnswer> answer =
         CompletableFuture.supplyAsync(() -> call.apply(datasets));
     String last = "";
-    while (!completesWithinInterval(answer)) {
+    while (!FutureWait.completesWithin(answer, pollInterval)) {
       String now = currentStep().orElse(last);
       if (!now.equals(last)) {
         progress.accept(now);
         last = now;
       }
     }
-    try {
-      return answer.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof TrainyardException known ? known : e;
-    }
-  }
-
-  private boolean completesWithinInterval(CompletableFuture<StoreAnswer> answer)
-      throws InterruptedException {
-    try {
-      answer.handle((stored, failure) -> true).get(pollInterval.toMillis(), TimeUnit.MILLISECONDS);
-      return true;
-    } catch (java.util.concurrent.TimeoutException e) {
-      return false;
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw new IllegalStateException("a handled future failed", e);
-    }
+    return answer.join();
   }
 
   private Optional<String> currentStep() {

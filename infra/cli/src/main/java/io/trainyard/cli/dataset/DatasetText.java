@@ -116,8 +116,8 @@ public final class DatasetText {
     return "%s, a number from %s to %s, median %s"
         .formatted(
             column,
-            QuantityFormat.amount(label.levels().lowest()),
-            QuantityFormat.amount(label.levels().highest()),
-            QuantityFormat.amount(label.median()));
+            Words.amount(label.levels().lowest()),
+            Words.amount(label.levels().highest()),
+            Words.amount(label.median()));
   }
 }

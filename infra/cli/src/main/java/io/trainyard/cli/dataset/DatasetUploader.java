@@ -7,19 +7,20 @@ import io.trainyard.client.NewDataset;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
+import java.util.function.Consumer;
 
 /** Uploads and publishes a dataset, and shows the progress on a terminal. */
 record DatasetUploader(CommandContext context, boolean json) {
   /** With {@code yes}, the master guesses an unclear label if it can. */
   StagedUpload stage(NewDataset dataset, boolean yes) {
-    TransferProgressLine line =
+    try (TransferProgressLine line =
         new TransferProgressLine(
-            context.terminal(), !json, "Uploading", "The master checks and stores the upload ...");
-    try {
+            context.terminal(),
+            !json,
+            "Uploading",
+            "The master checks and stores the upload ...")) {
       DatasetsClient datasets = context.client().datasets();
       return yes ? datasets.stage(dataset, line) : datasets.stageOrAsk(dataset, line);
-    } finally {
-      line.clear();
     }
   }
 
@@ -37,6 +38,12 @@ record DatasetUploader(CommandContext context, boolean json) {
   }
 
   StoreAnswer publish(String upload, boolean leaveOutFaults) throws InterruptedException {
-    return UploadPublishCommand.publish(context, upload, leaveOutFaults, json);
+    Consumer<String> progress = json ? step -> {} : context.terminal()::redraw;
+    try {
+      return new DatasetStoreCall(context.client().datasets(), progress)
+          .publish(upload, leaveOutFaults);
+    } finally {
+      progress.accept("");
+    }
   }
 }

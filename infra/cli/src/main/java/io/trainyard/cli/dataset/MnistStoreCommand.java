@@ -2,10 +2,8 @@ package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.contract.dataset.StoreAnswer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard dataset mnist}: stores MNIST or synthetic digits. */
@@ -20,11 +18,10 @@ public final class MnistStoreCommand extends ClusterCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    TerminalOutput commandOutput = context.terminal();
+
     DatasetStoreCall call =
-        new DatasetStoreCall(context.client().datasets(), commandOutput::notice);
+        new DatasetStoreCall(context.client().datasets(), context.terminal()::notice);
     StoreAnswer stored = synthetic ? call.syntheticDigits() : call.mnist();
-    commandOutput.printSentences(json, stored, DatasetText.stored(stored));
-    return ExitCode.OK;
+    return answer(stored, DatasetText.stored(stored));
   }
 }

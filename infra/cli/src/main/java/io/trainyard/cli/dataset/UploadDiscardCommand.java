@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 public final class UploadDiscardCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "UPLOAD", descriptionKey = "upload")
-  private String upload;
+  private String upload = "";
 
   public UploadDiscardCommand(CommandContext context) {
     this.context = context;

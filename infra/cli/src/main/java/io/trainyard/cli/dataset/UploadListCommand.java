@@ -4,11 +4,9 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadList;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard dataset uploads}: lists the uploads that are not published. */
 @Command(name = "uploads", mixinStandardHelpOptions = true)
@@ -21,12 +19,10 @@ public final class UploadListCommand extends ClusterCommand {
   public Integer call() {
     UploadList uploads = context.client().datasets().uploads();
     String empty = "There are no uploads. `trainyard dataset add --preview` creates one.";
-    context.terminal().printList(json, uploads, table(uploads), empty);
-    return ExitCode.OK;
+    return answer(uploads, table(uploads), empty);
   }
 
   private Table table(UploadList uploads) {
-    TimeFormat timeFormat = new TimeFormat(context.clock());
     Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">FAULTS", "SINCE");
     for (StagedUpload upload : uploads.uploads()) {
       table.row(
@@ -38,7 +34,7 @@ public final class UploadListCommand extends ClusterCommand {
                   + (upload.preview().tagLabel() == null ? "" : " tags")
               : "number",
           QuantityFormat.count(upload.preview().faults()),
-          timeFormat.ago(upload.stagedAt()));
+          context.times().ago(upload.stagedAt()));
     }
     return table;
   }

@@ -4,7 +4,6 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.CommandGroup;
 import io.trainyard.cli.UsageException;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.error.TrainyardException;
 import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,10 +20,6 @@ public final class EncoderCommand extends CommandGroup {
 
   /** Throws a UsageException that lists the encoders. */
   static Encoder parse(String name) {
-    try {
-      return Encoder.parse(name.toLowerCase(Locale.ROOT));
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
+    return UsageException.ifRefused(() -> Encoder.parse(name.toLowerCase(Locale.ROOT)));
   }
 }

@@ -42,8 +42,7 @@ final class EncoderFetchCommand extends ClusterCommand {
     List<Encoder> wanted =
         source != null ? source.select(named) : named.isEmpty() ? List.of(Encoder.values()) : named;
     TerminalOutput output = context.terminal();
-    TrainyardClient client =
-        context.cluster().ensureUp(json ? output.errorConsole() : output.console());
+    TrainyardClient client = context.ensureUp(json);
     WeightsTransfer transfer = new WeightsTransfer(client.encoders(), output, json);
     List<EncoderView> stored = new ArrayList<>();
     for (Encoder encoder : wanted) {

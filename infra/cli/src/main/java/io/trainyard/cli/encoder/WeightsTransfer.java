@@ -36,9 +36,9 @@ record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean j
   }
 
   private EncoderView awaitEnd(String name) throws InterruptedException {
-    TransferProgressLine download = line("Downloading " + name);
     TransferProgressLine storing = line("Storing " + name);
-    try (Poller poller = Poller.onDaemonThread()) {
+    try (TransferProgressLine download = line("Downloading " + name);
+        Poller poller = Poller.onDaemonThread()) {
       return FutureWait.await(
           poller.pollUntilPresent(
               () -> {
@@ -47,8 +47,6 @@ record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean j
                 return now.state().isFetching() ? Optional.empty() : Optional.of(now);
               },
               POLL_INTERVAL));
-    } finally {
-      download.clear();
     }
   }
 
@@ -66,26 +64,20 @@ record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean j
     if (now.state() == EncoderView.State.STORED) {
       return now;
     }
-    TransferProgressLine line = line("Uploading " + encoder.key());
-    try {
+    try (TransferProgressLine line = line("Uploading " + encoder.key())) {
       for (WeightsFile file : encoder.files()) {
         now = encoders.upload(encoder.key(), file, source.require(file), line);
       }
       return now;
-    } finally {
-      line.clear();
     }
   }
 
   void save(Encoder encoder, EncoderFolder destination) {
-    TransferProgressLine line = line("Saving " + encoder.key());
-    try {
+    try (TransferProgressLine line = line("Saving " + encoder.key())) {
       encoder
           .files()
           .forEach(
               file -> encoders.download(encoder.key(), file, destination.placeFor(file), line));
-    } finally {
-      line.clear();
     }
   }
 

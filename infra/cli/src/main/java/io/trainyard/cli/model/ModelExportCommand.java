@@ -1,10 +1,7 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.EnumNames;
-import io.trainyard.cli.NewFileCheck;
-import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
@@ -12,32 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model export}: downloads a model in a format that other programs run. */
 @Command(name = "export", mixinStandardHelpOptions = true)
-public final class ModelExportCommand extends ClusterCommand {
+public final class ModelExportCommand extends ModelFileCommand {
   private static final String TOKENIZER =
       "It takes tokens: export to a .zip file to get the tokenizer and programs that use it.";
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "MODEL", descriptionKey = "reference.model")
-  private String model;
-
   @Option(names = "--format", paramLabel = "FORMAT", completionCandidates = FormatNames.class)
   private Format format = Format.ONNX;
-
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE")
-  private @Nullable Path output;
-
-  @Option(names = "--force")
-  private boolean force;
 
   private enum Format {
     ONNX
@@ -59,25 +41,18 @@ public final class ModelExportCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     ModelView view = ModelLookup.find(client, model);
-    Path destination = output == null ? Path.of(fileName(view)) : output;
-    NewFileCheck.check(destination, force);
+    Path destination = destination(view, "-onnx.zip");
     client.models().downloadOnnx(view.id(), destination, TransferProgress.NONE);
-    String text =
-        "Model %s was saved as %s (%s)."
-            .formatted(view.id(), destination, QuantityFormat.bytes(destination.toFile().length()));
-    context
-        .terminal()
-        .printSentences(
-            json,
-            Map.of(
-                "modelId",
-                view.id(),
-                "file",
-                destination.toString(),
-                "format",
-                format.name().toLowerCase(Locale.ROOT)),
-            lacksTokenizer(view, destination) ? List.of(text, TOKENIZER) : List.of(text));
-    return ExitCode.OK;
+    String text = saved(view, destination);
+    return answer(
+        Map.of(
+            "modelId",
+            view.id(),
+            "file",
+            destination.toString(),
+            "format",
+            format.name().toLowerCase(Locale.ROOT)),
+        lacksTokenizer(view, destination) ? List.of(text, TOKENIZER) : List.of(text));
   }
 
   private static boolean lacksTokenizer(ModelView view, Path destination) {
@@ -85,9 +60,5 @@ public final class ModelExportCommand extends ClusterCommand {
         && Encoder.of(view.hyperparameters())
             .filter(e -> e.input() == Encoder.Input.TEXTS)
             .isPresent();
-  }
-
-  private static String fileName(ModelView view) {
-    return "%s-%.12s-onnx.zip".formatted(view.model().name().toLowerCase(Locale.ROOT), view.id());
   }
 }

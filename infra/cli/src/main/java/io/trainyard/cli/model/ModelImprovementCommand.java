@@ -5,10 +5,8 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.score.Improvement;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,9 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "improvement", mixinStandardHelpOptions = true)
 public final class ModelImprovementCommand extends ClusterCommand {
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "MODEL", descriptionKey = "reference.model")
-  private String model;
+  private String model = "";
 
   @Option(names = "--since", paramLabel = "MODEL")
   private @Nullable String since;
@@ -32,7 +29,6 @@ public final class ModelImprovementCommand extends ClusterCommand {
     TrainyardClient client = context.client();
     String earlier = since == null ? null : ModelLookup.runId(client, since);
     Improvement found = client.models().improvement(ModelLookup.runId(client, model), earlier);
-    context.terminal().printSentences(json, found, List.of(Words.safe(found.sentence())));
-    return ExitCode.OK;
+    return answer(found, Words.safe(found.sentence()));
   }
 }

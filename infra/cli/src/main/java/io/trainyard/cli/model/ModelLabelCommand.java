@@ -4,21 +4,17 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelView;
-import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model label}: gives a model a label that only one model can have. */
 @Command(name = "label", mixinStandardHelpOptions = true)
 public final class ModelLabelCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "reference.model")
-  private String model;
+  private String model = "";
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "1", paramLabel = "LABEL", descriptionKey = "label")
-  private String label;
+  private String label = "";
 
   public ModelLabelCommand(CommandContext context) {
     super(context);
@@ -31,7 +27,6 @@ public final class ModelLabelCommand extends ClusterCommand {
     ModelView found = ModelLookup.find(client, model);
     ModelView labelled = client.models().label(found.runId(), label);
     String text = "The model of run " + labelled.runId() + " now has the label " + label + ".";
-    context.terminal().printSentences(json, labelled, List.of(text));
-    return ExitCode.OK;
+    return answer(labelled, text);
   }
 }

@@ -6,9 +6,7 @@ import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -25,13 +23,11 @@ public final class ModelListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    TrainyardClient client = context.client();
-    ModelList models = client.models().list();
+    ModelList models = context.client().models().list();
     DatasetNames datasets =
         json
             ? DatasetNames.NONE
-            : DatasetNames.load(
-                client.datasets(), models.models().stream().map(ModelView::dataset));
+            : context.datasetNames(models.models().stream().map(ModelView::dataset));
     String empty = "There are no models yet. `trainyard train cnn` trains one.";
     context.terminal().printList(json, models, table(models, datasets), empty);
     if (!json) {
@@ -42,7 +38,6 @@ public final class ModelListCommand extends ClusterCommand {
   }
 
   private Table table(ModelList models, DatasetNames datasets) {
-    TimeFormat timeFormat = new TimeFormat(context.clock());
     String score = ScoreText.title(models.models().stream().map(m -> m.testScore().metric()));
     Table table =
         new Table("ID", "MODEL", "~DATASET", ">" + score, ">SIZE", "~RUN", "~LABELS", "CREATED");
@@ -57,7 +52,7 @@ public final class ModelListCommand extends ClusterCommand {
           QuantityFormat.bytes(model.bytes()),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),
-          timeFormat.ago(model.createdAt()));
+          context.times().ago(model.createdAt()));
     }
     return table;
   }

@@ -11,9 +11,8 @@ import picocli.CommandLine.Parameters;
 public final class ModelRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "MODEL", descriptionKey = "model")
-  private String model;
+  private String model = "";
 
   public ModelRemoveCommand(CommandContext context) {
     this.context = context;

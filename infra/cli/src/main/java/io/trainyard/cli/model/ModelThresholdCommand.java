@@ -29,9 +29,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard model threshold}: shows or stores the threshold of a model with two classes. */
 @Command(name = "threshold", mixinStandardHelpOptions = true)
 public final class ModelThresholdCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "reference.model")
-  private String model;
+  private String model = "";
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", descriptionKey = "value")
   private @Nullable Double value;
@@ -85,7 +84,7 @@ public final class ModelThresholdCommand extends ClusterCommand {
     output.printSentences(json, answer, List.of(Words.safe(curve.sentence(threshold))));
     if (!json && value == null) {
       output.print("");
-      choices(assessment, curve, threshold).lines(output.style()).forEach(output::print);
+      output.print(choices(assessment, curve, threshold));
     }
   }
 

@@ -4,17 +4,14 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelView;
-import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model unlabel}: removes a label from its model. */
 @Command(name = "unlabel", mixinStandardHelpOptions = true)
 public final class ModelUnlabelCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "LABEL", descriptionKey = "label")
-  private String label;
+  private String label = "";
 
   public ModelUnlabelCommand(CommandContext context) {
     super(context);
@@ -27,7 +24,6 @@ public final class ModelUnlabelCommand extends ClusterCommand {
     ModelView bearer = ModelLookup.labelled(client, label);
     ModelView without = client.models().unlabel(bearer.runId(), label);
     String text = "The model of run " + without.runId() + " no longer has the label " + label + ".";
-    context.terminal().printSentences(json, without, List.of(text));
-    return ExitCode.OK;
+    return answer(without, text);
   }
 }

@@ -26,7 +26,7 @@ final class FailedFiles {
   }
 
   /** Prints the reasons to the error stream. */
-  void print(TerminalOutput commandOutput) {
+  void print(TerminalOutput terminal) {
     bySentence.forEach(
         (sentence, files) -> {
           String first = Words.safe(files.first().toString());
@@ -34,7 +34,7 @@ final class FailedFiles {
               files.count() == 1
                   ? first
                   : QuantityFormat.count(files.count()) + " files, such as " + first;
-          commandOutput.notice(which + ": " + Words.safe(sentence));
+          terminal.notice(which + ": " + Words.safe(sentence));
         });
   }
 }

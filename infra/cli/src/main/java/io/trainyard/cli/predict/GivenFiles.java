@@ -8,12 +8,10 @@ import io.trainyard.client.TextFiles;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
-import io.trainyard.contract.error.TrainyardException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The files and folders that a user gives to a model. */
 record GivenFiles(CommandContext context, String model, List<Path> files) {
@@ -26,30 +24,24 @@ record GivenFiles(CommandContext context, String model, List<Path> files) {
 
   /** The model decides what a folder or a .txt file stands for, and is asked only about those. */
   List<FileToClassify> recognise() {
-    if (checked(() -> FileToClassify.mayHaveRecordings(files))
+    if (UsageException.ifRefused(() -> FileToClassify.mayHaveRecordings(files))
         && folderUse(preparation()) == FolderUse.WHOLE) {
-      return checked(() -> FileToClassify.ofRecordings(files));
+      return UsageException.ifRefused(() -> FileToClassify.ofRecordings(files));
     }
     Optional<Preparation> preparation =
-        checked(() -> TextFiles.areAmong(files)) ? preparation() : Optional.empty();
+        UsageException.ifRefused(() -> TextFiles.areAmong(files))
+            ? preparation()
+            : Optional.empty();
     if (folderUse(preparation) == FolderUse.NONE && files.stream().anyMatch(Files::isDirectory)) {
       throw new UsageException("This model takes the rows of a table: give a table, not a folder.");
     }
     Optional<TextFiles> textFiles =
         preparation.flatMap(Preparation::textFileTable).map(TextFiles::new);
-    return checked(
+    return UsageException.ifRefused(
         () -> textFiles.isPresent() ? textFiles.get().of(files) : FileToClassify.of(files));
   }
 
   private static FolderUse folderUse(Optional<Preparation> preparation) {
     return preparation.map(Preparation::folderUse).orElse(FolderUse.ITEM_FILES);
-  }
-
-  private static <T> T checked(Supplier<T> lookAtFiles) {
-    try {
-      return lookAtFiles.get();
-    } catch (TrainyardException e) {
-      throw new UsageException(String.valueOf(e.getMessage()), e);
-    }
   }
 }

@@ -30,9 +30,8 @@ public final class PredictCommand extends JsonLinesCommand {
   /** No model has more classes. */
   private static final int MAX_TOP = 1000;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "model")
-  private String model;
+  private String model = "";
 
   @Parameters(
       index = "1..*",
@@ -89,7 +88,9 @@ public final class PredictCommand extends JsonLinesCommand {
 
   @Override
   public Integer call() {
-    checkOptions();
+    if (top < 1) {
+      throw new UsageException("--top must be at least 1.");
+    }
     List<FileToClassify> given = checkedFiles();
     top = Math.min(top, MAX_TOP);
     TrainyardClient client = context.client();
@@ -147,13 +148,6 @@ public final class PredictCommand extends JsonLinesCommand {
     }
     throw new UsageException(
         "--text needs a model with exactly one column of texts. Give a file instead.");
-  }
-
-  private void checkOptions() {
-
-    if (top < 1) {
-      throw new UsageException("--top must be at least 1.");
-    }
   }
 
   /** Checks everything that can be wrong before the first prediction. */

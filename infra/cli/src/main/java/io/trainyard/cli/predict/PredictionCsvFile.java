@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /** Saves a line per file as CSV; a file that could not be classified has no prediction. */
 final class PredictionCsvFile implements PredictionView {
   private final Path target;
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final List<List<String>> rows = new ArrayList<>();
   private List<String> answers = List.of("prediction", "probability");
   private final FailedFiles failed = new FailedFiles();
 
-  PredictionCsvFile(Path target, TerminalOutput commandOutput) {
+  PredictionCsvFile(Path target, TerminalOutput terminal) {
     this.target = target;
-    this.commandOutput = commandOutput;
+    this.terminal = terminal;
   }
 
   @Override
@@ -38,7 +38,7 @@ final class PredictionCsvFile implements PredictionView {
     // The table has no column for them, and one may say that only a part of the file was used.
     Stream.ofNullable(prediction.notes())
         .flatMap(List::stream)
-        .forEach(note -> commandOutput.notice(Words.safe(file + ": " + note)));
+        .forEach(note -> terminal.notice(Words.safe(file + ": " + note)));
   }
 
   @Override
@@ -107,8 +107,8 @@ final class PredictionCsvFile implements PredictionView {
     } catch (IOException e) {
       throw new UsageException("\"" + target + "\" cannot be written: " + e.getMessage() + ".", e);
     }
-    failed.print(commandOutput);
-    commandOutput.print("%s answered. The answers are in %s.".formatted(answeredFiles(), target));
+    failed.print(terminal);
+    terminal.print("%s answered. The answers are in %s.".formatted(answeredFiles(), target));
   }
 
   private String answeredFiles() {

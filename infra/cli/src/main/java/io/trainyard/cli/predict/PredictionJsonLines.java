@@ -1,6 +1,7 @@
 package io.trainyard.cli.predict;
 
 import io.trainyard.cli.TerminalOutput;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a JSON object per prediction. */
-record PredictionJsonLines(TerminalOutput commandOutput, int top) implements PredictionView {
+record PredictionJsonLines(TerminalOutput terminal, int top) implements PredictionView {
 
   @Override
   public void show(Path file, Prediction prediction) {
@@ -18,8 +19,7 @@ record PredictionJsonLines(TerminalOutput commandOutput, int top) implements Pre
 
   @Override
   public void showText(String text, Prediction prediction) {
-    commandOutput.printJson(
-        new TreeMap<>(Map.of("text", text, "prediction", prediction.withTop(top))));
+    terminal.printJson(new TreeMap<>(Map.of("text", text, "prediction", prediction.withTop(top))));
   }
 
   /**
@@ -34,11 +34,11 @@ record PredictionJsonLines(TerminalOutput commandOutput, int top) implements Pre
       object.put("row", row);
     }
     object.put("prediction", prediction.withTop(top));
-    commandOutput.printJson(object);
+    terminal.printJson(object);
   }
 
   @Override
   public void failed(Path file, String sentence) {
-    PredictionView.notice(commandOutput, file, sentence);
+    terminal.notice(Words.safe(file.toString()) + ": " + Words.safe(sentence));
   }
 }

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 
 /** Prints a line per prediction, below a line that describes the model. */
 final class PredictionText implements PredictionView {
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final int top;
   private final FailedFiles failed = new FailedFiles();
   private String lastModel = "";
 
-  PredictionText(TerminalOutput commandOutput, int top) {
-    this.commandOutput = commandOutput;
+  PredictionText(TerminalOutput terminal, int top) {
+    this.terminal = terminal;
     this.top = top;
   }
 
@@ -35,11 +35,11 @@ final class PredictionText implements PredictionView {
   private void show(String name, Prediction prediction) {
     String model = ModelText.of(prediction);
     if (!model.equals(lastModel)) {
-      commandOutput.print(commandOutput.style().dim(model));
+      terminal.print(terminal.style().dim(model));
       lastModel = model;
     }
-    commandOutput.print(name + "  " + answer(prediction));
-    prediction.remarks().forEach(remark -> commandOutput.print("  " + Words.safe(remark)));
+    terminal.print(name + "  " + answer(prediction));
+    prediction.remarks().forEach(remark -> terminal.print("  " + Words.safe(remark)));
   }
 
   private String answer(Prediction prediction) {
@@ -59,9 +59,7 @@ final class PredictionText implements PredictionView {
           (tags.given().isEmpty() ? "no tags" : Words.safe(tags.text())) + "  (" + answer + ")";
     }
     return answer
-        + commandOutput
-            .style()
-            .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds()));
+        + terminal.style().dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds()));
   }
 
   @Override
@@ -71,6 +69,6 @@ final class PredictionText implements PredictionView {
 
   @Override
   public void close() {
-    failed.print(commandOutput);
+    failed.print(terminal);
   }
 }

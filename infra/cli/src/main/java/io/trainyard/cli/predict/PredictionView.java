@@ -1,7 +1,5 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 
@@ -17,8 +15,4 @@ interface PredictionView {
 
   /** Called after the last prediction. */
   default void close() {}
-
-  static void notice(TerminalOutput commandOutput, Path file, String sentence) {
-    commandOutput.notice(Words.safe(file.toString()) + ": " + Words.safe(sentence));
-  }
 }

@@ -25,19 +25,17 @@ import picocli.CommandLine.Parameters;
 @Command(name = "propose", mixinStandardHelpOptions = true)
 public final class ProposeCommand extends ClusterCommand {
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "reference.model")
-  private String model;
+  private String model = "";
 
   @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE|FOLDER", descriptionKey = "items")
   private List<Path> files = new ArrayList<>();
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Option(
       names = {"-o", "--output"},
       paramLabel = "CSV",
       required = true)
-  private Path output;
+  private Path output = Path.of("");
 
   @Option(names = "--force")
   private boolean force;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks a model about the rows of tables, and shows or saves its answers. */
 record TableClassifier(
-    ModelsClient models, String run, TerminalOutput commandOutput, boolean json, boolean strict) {
+    ModelsClient models, String run, TerminalOutput terminal, boolean json, boolean strict) {
 
   /**
    * Classifies the rows of a table.
@@ -52,7 +52,7 @@ record TableClassifier(
       return FileToClassify.folderWithTable(given).stream()
           .mapToInt(
               folder ->
-                  new TableClassifier(models, run, commandOutput, json, true)
+                  new TableClassifier(models, run, terminal, json, true)
                       .classify(folder, top, output))
           .findFirst();
     } catch (TrainyardException e) {
@@ -96,28 +96,25 @@ record TableClassifier(
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("file", output.toString());
     result.put("notes", summary.notes());
-    List<String> text = new ArrayList<>(List.of(commandOutput.style().dim(ModelText.of(summary))));
+    List<String> text = new ArrayList<>(List.of(terminal.style().dim(ModelText.of(summary))));
     if (!summary.totals().isEmpty()) {
       result.put("totals", summary.totals());
     }
     text.addAll(totals(summary));
     summary.notes().forEach(note -> text.add(Words.safe(note)));
     text.add("The predictions are in " + Words.safe(output.toString()) + ".");
-    commandOutput.printResult(json, result, text);
+    terminal.printResult(json, result, text);
   }
 
   private int printTable(Path table, Path answers) {
     PredictionList summary = download(models.withRemarks(), table, answers);
-    commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
+    terminal.print(terminal.style().dim(ModelText.of(summary)));
     AnsweredRows rows = read(answers);
-    commandOutput
-        .fit(rows.toTable(models.inputs(run).anyPreparation()))
-        .lines(commandOutput.style())
-        .forEach(commandOutput::print);
-    rows.more().ifPresent(commandOutput::print);
-    totals(summary).forEach(commandOutput::print);
-    rows.remarks().forEach(remark -> commandOutput.print(Words.safe(remark)));
-    summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
+    terminal.print(terminal.fit(rows.toTable(models.inputs(run).anyPreparation())));
+    rows.more().ifPresent(terminal::print);
+    totals(summary).forEach(terminal::print);
+    rows.remarks().forEach(remark -> terminal.print(Words.safe(remark)));
+    summary.notes().forEach(note -> terminal.print(Words.safe(note)));
     return strict ? rows.unanswered() : 0;
   }
 
@@ -148,18 +145,15 @@ record TableClassifier(
   }
 
   private PredictionList download(ModelsClient asked, Path table, Path target) {
-    TransferProgressLine line = progress();
-    try {
+    try (TransferProgressLine line = progress()) {
       return asked.predictTable(run, table, target, line);
-    } finally {
-      line.clear();
     }
   }
 
   private int printJson(Path table, int top) {
     PredictionList answer = predictions(table, top);
-    answer.notes().forEach(note -> commandOutput.notice(Words.safe(note)));
-    PredictionJsonLines lines = new PredictionJsonLines(commandOutput, top);
+    answer.notes().forEach(note -> terminal.notice(Words.safe(note)));
+    PredictionJsonLines lines = new PredictionJsonLines(terminal, top);
     int failures = 0;
     for (int i = 0; i < answer.predictions().size(); i++) {
       ItemPrediction row = answer.predictions().get(i);
@@ -189,6 +183,6 @@ record TableClassifier(
 
   private TransferProgressLine progress() {
     return new TransferProgressLine(
-        commandOutput, !json, "Uploading", "The master answers the rows ...");
+        terminal, !json, "Uploading", "The master answers the rows ...");
   }
 }

@@ -21,7 +21,6 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -170,11 +169,8 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     List<SeriesScore> worst = all.stream().limit(MOST_CLASSES).toList();
     boolean amounts = worst.stream().anyMatch(one -> one.total() != null || one.share() != null);
     int columns = amounts ? 5 : 3;
-    Table table =
-        new Table(
-            Arrays.copyOf(
-                new String[] {"~SERIES", ">OFF BY", ">REPEATING", ">SHARE", ">COMING TOTAL"},
-                columns));
+    List<String> titles = List.of("~SERIES", ">OFF BY", ">REPEATING", ">SHARE", ">COMING TOTAL");
+    Table table = new Table(titles.subList(0, columns).toArray(String[]::new));
     for (SeriesScore one : worst) {
       table.row(words.cells(one).subList(0, columns).toArray(String[]::new));
     }
@@ -183,7 +179,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
             ? "The %d worst of %d series".formatted(worst.size(), all.size())
             : "Each series, the worst first" + (amounts ? " by its share" : "");
     sentence(which + ", with errors " + words.per(span.unit(), 1, null) + ":");
-    table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
+    output.print(table.fitted(WIDTH, "..."));
   }
 
   private static List<ClassFigures> weakest(List<ClassFigures> classes) {
@@ -213,7 +209,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       table.row(cells.subList(0, tags ? cells.size() : 4).toArray(String[]::new));
     }
     sentence(title);
-    table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
+    output.print(table.fitted(WIDTH, "..."));
     if (tags) {
       sentence("Sureness is the mean probability of a given tag; it should be near the precision.");
     }

@@ -12,7 +12,7 @@ final class ForEachRun {
   private ForEachRun() {}
 
   /** Returns the common exit code. If there is only one run, its failure is thrown instead. */
-  static int run(List<String> runIds, TerminalOutput commandOutput, Consumer<String> action) {
+  static int run(List<String> runIds, TerminalOutput terminal, Consumer<String> action) {
     int exitCode = ExitCode.OK;
     for (String id : runIds) {
       try {
@@ -21,7 +21,7 @@ final class ForEachRun {
         if (runIds.size() == 1) {
           throw e;
         }
-        commandOutput.notice("Run " + id + ": " + Words.safe(e.problem().detail()));
+        terminal.notice("Run " + id + ": " + Words.safe(e.problem().detail()));
         exitCode = ExitCode.SOFTWARE;
       }
     }

@@ -20,7 +20,7 @@ public interface LogView {
   }
 
   static LogView text(CommandContext context) {
-    return new Text(context.terminal(), new TimeFormat(context.clock()));
+    return new Text(context.terminal(), context.times());
   }
 
   /**
@@ -41,41 +41,39 @@ public interface LogView {
 
   /** Prints the events as lines for people. */
   final class Text implements LogView {
-    private final TerminalOutput commandOutput;
+    private final TerminalOutput terminal;
     private final TimeFormat timeFormat;
     private boolean lost;
 
-    Text(TerminalOutput commandOutput, TimeFormat timeFormat) {
-      this.commandOutput = commandOutput;
+    Text(TerminalOutput terminal, TimeFormat timeFormat) {
+      this.terminal = terminal;
       this.timeFormat = timeFormat;
     }
 
     @Override
     public void show(StreamEvent event) {
       if (event instanceof StreamEvent.Log log) {
-        commandOutput.print(styled(log.line()));
+        terminal.print(styled(log.line()));
       } else if (event instanceof StreamEvent.Change change) {
-        commandOutput.print(change(change.change()));
+        terminal.print(change(change.change()));
       } else if (event instanceof StreamEvent.Gap) {
-        commandOutput.notice("-- some lines are missing here --");
+        terminal.notice("-- some lines are missing here --");
       } else if (event instanceof StreamEvent.Reset) {
-        commandOutput.notice(
-            "-- the stream started again; some lines may be missing or repeated --");
+        terminal.notice("-- the stream started again; some lines may be missing or repeated --");
       } else if (event instanceof StreamEvent.Disconnected broken && !lost) {
         lost = true;
-        commandOutput.notice(
-            "-- connection lost (" + Words.safe(broken.why()) + "); reconnecting --");
+        terminal.notice("-- connection lost (" + Words.safe(broken.why()) + "); reconnecting --");
       } else if (event instanceof StreamEvent.Connected && lost) {
         lost = false;
-        commandOutput.notice("-- reconnected --");
+        terminal.notice("-- reconnected --");
       }
     }
 
     private String styled(LogLine line) {
       String text = line(timeFormat, line, line.runId());
       return switch (line.level()) {
-        case "ERROR", "WARN" -> commandOutput.style().alarm(text);
-        case "DEBUG" -> commandOutput.style().dim(text);
+        case "ERROR", "WARN" -> terminal.style().alarm(text);
+        case "DEBUG" -> terminal.style().dim(text);
         default -> text;
       };
     }
@@ -84,8 +82,8 @@ public interface LogView {
       return "run %s is %s%s"
           .formatted(
               Words.printable(change.runId()),
-              RunStateText.of(change.state(), change.reason(), commandOutput.style()),
-              RestartedAttemptText.of(change));
+              RunText.state(change.state(), change.reason(), terminal.style()),
+              RunText.restart(change));
     }
   }
 }

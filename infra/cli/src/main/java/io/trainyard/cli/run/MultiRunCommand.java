@@ -10,9 +10,8 @@ import picocli.CommandLine.Parameters;
 
 /** A command that sends the same request for each given run and prints the new states. */
 abstract class MultiRunCommand extends JsonLinesCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
-  private List<String> runs;
+  private List<String> runs = List.of();
 
   MultiRunCommand(CommandContext context) {
     super(context);
@@ -23,7 +22,7 @@ abstract class MultiRunCommand extends JsonLinesCommand {
 
   /** Describes the run after the request. */
   String describe(RunView run) {
-    String state = RunStateText.of(run.state(), run.reason(), context.terminal().style());
+    String state = RunText.state(run.state(), run.reason(), context.terminal().style());
     return "Run " + run.runId() + " is " + state;
   }
 

@@ -5,20 +5,17 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.NewFileCheck;
 import io.trainyard.cli.text.QuantityFormat;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard report}: saves the report of a run as one HTML file. */
 @Command(name = "report", mixinStandardHelpOptions = true)
 public final class ReportCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   @Option(
       names = {"-o", "--output"},
@@ -43,9 +40,6 @@ public final class ReportCommand extends ClusterCommand {
     String text =
         "The report was saved as %s (%s). It can contain items of the data."
             .formatted(destination, QuantityFormat.bytes(destination.toFile().length()));
-    context
-        .terminal()
-        .printSentences(json, Map.of("runId", id, "file", destination.toString()), List.of(text));
-    return ExitCode.OK;
+    return answer(Map.of("runId", id, "file", destination.toString()), text);
   }
 }

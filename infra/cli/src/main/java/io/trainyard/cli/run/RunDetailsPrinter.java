@@ -40,7 +40,7 @@ final class RunDetailsPrinter {
   private static final int LABEL_WIDTH = 12;
 
   private final RunView run;
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final TimeFormat timeFormat;
   private final String dataset;
   private final @Nullable Assessment assessment;
@@ -54,8 +54,8 @@ final class RunDetailsPrinter {
     this.run = run;
     this.dataset = dataset;
     this.assessment = assessment;
-    this.commandOutput = context.terminal();
-    this.timeFormat = new TimeFormat(context.clock());
+    this.terminal = context.terminal();
+    this.timeFormat = context.times();
   }
 
   void print() {
@@ -78,7 +78,8 @@ final class RunDetailsPrinter {
   private void identity() {
     line("run", run.runId());
     optional("name", run.name());
-    labelled("state", RunStateText.of(run.state(), run.reason(), commandOutput.style()));
+    terminal.printField(
+        "state", LABEL_WIDTH, RunText.state(run.state(), run.reason(), terminal.style()));
     RunError error = run.error();
     if (error != null) {
       line("error", error.code() + ": " + error.message());
@@ -86,7 +87,7 @@ final class RunDetailsPrinter {
     optional("worker", run.worker());
     Lineage parent = run.parent();
     if (parent != null) {
-      line("parent", ParentRunText.of(parent));
+      line("parent", RunText.parent(parent));
     }
     Trial trial = run.trial();
     if (trial != null) {
@@ -191,7 +192,7 @@ final class RunDetailsPrinter {
     if (validation != null) {
       line("validation", ScoreText.value(validation) + " " + validated(result));
     }
-    LearnedEpochsText.of(run).ifPresent(epochs -> line("epochs", epochs));
+    RunText.learnedEpochs(run).ifPresent(epochs -> line("epochs", epochs));
     line("time", text.times());
     List<WorkerCountChange> workers = result.workers();
     workers(workers == null ? null : RunWorkersText.of(workers));
@@ -234,12 +235,12 @@ final class RunDetailsPrinter {
     if (counts.isEmpty() || counts.size() > ConfusionText.MOST_CLASSES) {
       return;
     }
-    commandOutput.print("");
-    commandOutput.print(
+    terminal.print("");
+    terminal.print(
         (ofVerdict.isPresent() ? "Held-out" : "Test")
             + " items by actual class (rows) and predicted class (columns):");
     List<String> classNames = of.classes().stream().map(ClassFigures::name).toList();
-    ConfusionText.of(counts, classNames).lines(commandOutput.style()).forEach(commandOutput::print);
+    terminal.print(ConfusionText.of(counts, classNames));
   }
 
   private void attempts() {
@@ -260,18 +261,18 @@ final class RunDetailsPrinter {
     for (AttemptView attempt : run.attempts()) {
       table.row(
           Integer.toString(attempt.number()),
-          or(attempt.worker(), "-"),
+          Objects.toString(attempt.worker(), "-"),
           attempt.outcome(),
           iteration(attempt.resumedFrom()),
           iteration(attempt.lastIteration()),
           timeFormat.time(attempt.openedAt()),
           time(attempt.startedAt()),
           time(attempt.endedAt()),
-          or(attempt.why(), "-"));
+          Objects.toString(attempt.why(), "-"));
     }
-    commandOutput.print("");
-    commandOutput.print("Attempts, with their first and last iterations:");
-    table.lines(commandOutput.style()).forEach(commandOutput::print);
+    terminal.print("");
+    terminal.print("Attempts, with their first and last iterations:");
+    terminal.print(table);
   }
 
   private void lastLines() {
@@ -280,9 +281,9 @@ final class RunDetailsPrinter {
     if (lines == null || lines.isEmpty()) {
       return;
     }
-    commandOutput.print("");
-    commandOutput.print("Last log lines of the last attempt:");
-    lines.forEach(line -> commandOutput.print(LogView.line(timeFormat, line, null)));
+    terminal.print("");
+    terminal.print("Last log lines of the last attempt:");
+    lines.forEach(line -> terminal.print(LogView.line(timeFormat, line, null)));
   }
 
   private void steering() {
@@ -296,8 +297,8 @@ final class RunDetailsPrinter {
           timeFormat.time(steering.requestedAt()),
           SteeringText.outcome(steering, run));
     }
-    commandOutput.print("");
-    table.lines(commandOutput.style()).forEach(commandOutput::print);
+    terminal.print("");
+    terminal.print(table);
   }
 
   private static String iteration(@Nullable Long number) {
@@ -315,15 +316,6 @@ final class RunDetailsPrinter {
   }
 
   private void line(String label, String value) {
-    labelled(label, Words.safe(value));
-  }
-
-  private void labelled(String label, String styled) {
-    String padded = label + " ".repeat(LABEL_WIDTH - label.length());
-    commandOutput.printWrapped(commandOutput.style().dim(padded) + styled, LABEL_WIDTH);
-  }
-
-  private static String or(@Nullable String value, String otherwise) {
-    return value == null ? otherwise : value;
+    terminal.printField(label, LABEL_WIDTH, Words.safe(value));
   }
 }

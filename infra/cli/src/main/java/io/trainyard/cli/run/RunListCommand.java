@@ -7,7 +7,6 @@ import io.trainyard.cli.ModelTypeNames;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
@@ -90,12 +89,11 @@ public final class RunListCommand extends ClusterCommand {
     List<SearchView> folded = trials || json ? List.of() : searches(client);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
-    RunTable table =
-        RunTable.of(runs.runs(), datasets(client, runs, listed)).with(listed, sort, limit);
+    RunTable table = RunTable.of(runs.runs(), datasets(runs, listed)).with(listed, sort, limit);
     TerminalOutput output = context.terminal();
     boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
     String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
-    output.printList(json, runs, table.table(new TimeFormat(context.clock()), narrow), empty);
+    output.printList(json, runs, table.table(context.times(), narrow), empty);
     if (!json) {
       ScoreText.caveat(SharedItems.of(runs.runs())).ifPresent(output::printSentence);
       hints(table.size(), runs.total() + listed.size(), !folded.isEmpty()).forEach(output::print);
@@ -103,11 +101,10 @@ public final class RunListCommand extends ClusterCommand {
     return ExitCode.OK;
   }
 
-  private DatasetNames datasets(TrainyardClient client, RunList runs, List<SearchView> searches) {
+  private DatasetNames datasets(RunList runs, List<SearchView> searches) {
     return json
         ? DatasetNames.NONE
-        : DatasetNames.load(
-            client.datasets(),
+        : context.datasetNames(
             Stream.concat(
                 runs.runs().stream().map(RunView::dataset),
                 searches.stream().map(SearchView::dataset)));

@@ -1,6 +1,7 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -11,9 +12,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard name}: renames a run. */
 @Command(name = "name", mixinStandardHelpOptions = true)
 public final class RunNameCommand extends SingleRunCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "1", paramLabel = "NAME", descriptionKey = "name")
-  private String name;
+  private String name = "";
 
   public RunNameCommand(CommandContext context) {
     super(context);
@@ -21,7 +21,7 @@ public final class RunNameCommand extends SingleRunCommand {
 
   @Override
   void check() {
-    validRequest(() -> AnnotateRequest.named(name));
+    UsageException.ifRefused(() -> AnnotateRequest.named(name));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -24,7 +25,7 @@ public final class RunNoteCommand extends SingleRunCommand {
   void check() {
     String note = text;
     if (note != null) {
-      validRequest(() -> AnnotateRequest.notes(note));
+      UsageException.ifRefused(() -> AnnotateRequest.notes(note));
     }
   }
 

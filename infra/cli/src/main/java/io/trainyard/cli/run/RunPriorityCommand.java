@@ -1,6 +1,7 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.PriorityRequest;
@@ -20,7 +21,7 @@ public final class RunPriorityCommand extends SingleRunCommand {
 
   @Override
   void check() {
-    validRequest(() -> new PriorityRequest(priority));
+    UsageException.ifRefused(() -> new PriorityRequest(priority));
   }
 
   @Override

@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 public final class RunRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
-  private List<String> runs;
+  private List<String> runs = List.of();
 
   public RunRemoveCommand(CommandContext context) {
     this.context = context;

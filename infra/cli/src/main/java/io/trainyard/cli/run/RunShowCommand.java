@@ -3,7 +3,6 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
@@ -17,9 +16,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard show}: shows the details of a run. */
 @Command(name = "show", mixinStandardHelpOptions = true)
 public final class RunShowCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   public RunShowCommand(CommandContext context) {
     super(context);
@@ -32,7 +30,7 @@ public final class RunShowCommand extends ClusterCommand {
     if (json) {
       context.terminal().printJson(view);
     } else {
-      String dataset = DatasetNames.load(client.datasets(), Stream.of(view.dataset())).of(view);
+      String dataset = context.datasetNames(Stream.of(view.dataset())).of(view);
       Assessment assessment = null;
       RunResult result = view.result();
       if (result != null) {

@@ -1,6 +1,7 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -24,7 +25,8 @@ public final class RunTagCommand extends SingleRunCommand {
 
   @Override
   void check() {
-    validRequest(() -> AnnotateRequest.tags(changes.stream().map(RunTagCommand::tag).toList()));
+    UsageException.ifRefused(
+        () -> AnnotateRequest.tags(changes.stream().map(RunTagCommand::tag).toList()));
   }
 
   @Override
@@ -41,7 +43,8 @@ public final class RunTagCommand extends SingleRunCommand {
       }
     }
     List<String> wanted = tags.stream().toList();
-    return runs.annotate(known.runId(), validRequest(() -> AnnotateRequest.tags(wanted)));
+    return runs.annotate(
+        known.runId(), UsageException.ifRefused(() -> AnnotateRequest.tags(wanted)));
   }
 
   @Override

@@ -2,21 +2,16 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.UsageException;
 import io.trainyard.client.RunsClient;
-import io.trainyard.contract.error.ErrorType;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import java.util.List;
-import java.util.function.Supplier;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** A command that sends a request for one run and prints the result. */
 abstract class SingleRunCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   SingleRunCommand(CommandContext context) {
     super(context);
@@ -43,17 +38,5 @@ abstract class SingleRunCommand extends ClusterCommand {
     // Not wrapped, because the text can be a note with its own line breaks.
     context.terminal().printResult(json, changed, List.of(describe(changed)));
     return ExitCode.OK;
-  }
-
-  /** Creates a request body; invalid values become a UsageException. */
-  static <T> T validRequest(Supplier<T> made) {
-    try {
-      return made.get();
-    } catch (TrainyardException e) {
-      if (e.code().type() == ErrorType.USER) {
-        throw new UsageException(e.problem().detail(), e);
-      }
-      throw e;
-    }
   }
 }

@@ -28,7 +28,7 @@ public final class SteerCommand extends SingleRunCommand {
     if (learningRate == null && epochs == null) {
       throw new UsageException("Give --learning-rate, --epochs or both.");
     }
-    validRequest(this::wanted);
+    UsageException.ifRefused(this::wanted);
     if (learningRate != null) {
       LearningRateWarning.print(learningRate, context.terminal());
     }

@@ -7,7 +7,7 @@ import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.InterruptionNotice;
 import io.trainyard.cli.train.PreparationView;
-import io.trainyard.client.DatasetNames;
+import io.trainyard.client.SearchesClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -46,9 +46,9 @@ public final class SearchCommand implements Callable<Integer> {
     command.options.addHyperparameters(line.getCommandSpec());
     return line.addSubcommand(new SearchListCommand(context))
         .addSubcommand(new SearchShowCommand(context))
-        .addSubcommand(new SearchPauseCommand(context))
-        .addSubcommand(new SearchResumeCommand(context))
-        .addSubcommand(new SearchCancelCommand(context))
+        .addSubcommand("pause", new SearchControlCommand(context, SearchesClient::pause))
+        .addSubcommand("resume", new SearchControlCommand(context, SearchesClient::resume))
+        .addSubcommand("cancel", new SearchControlCommand(context, SearchesClient::cancel))
         .addSubcommand(new SearchRemoveCommand(context));
   }
 
@@ -59,8 +59,7 @@ public final class SearchCommand implements Callable<Integer> {
     LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), output);
     boolean showsBar = output.interactive() && !json;
     try (InterruptionNotice notice = InterruptionNotice.install(output, showsBar, "search")) {
-      TrainyardClient client =
-          context.cluster().ensureUp(json ? output.errorConsole() : output.console());
+      TrainyardClient client = context.ensureUp(json);
       OneWorkerNotice.of(options.workers(), context.cluster()).ifPresent(output::notice);
       SearchView search = submit(client, wanted);
       List<String> hints = hints(search);
@@ -69,9 +68,7 @@ public final class SearchCommand implements Callable<Integer> {
           json
               ? new SearchJsonLines(output)
               : new SearchProgressText(
-                  output,
-                  dataset ->
-                      DatasetNames.load(client.datasets(), Stream.of(dataset)).of(dataset, null));
+                  output, dataset -> context.datasetNames(Stream.of(dataset)).of(dataset, null));
       view.submitted(search);
       if (detach) {
         if (!json) {

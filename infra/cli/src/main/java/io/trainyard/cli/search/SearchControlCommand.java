@@ -5,33 +5,34 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.client.SearchesClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.search.SearchView;
-import java.util.List;
-import picocli.CommandLine.ExitCode;
+import java.util.function.BiFunction;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** A command that sends a request for a search and prints its new state. */
-abstract class SearchControlCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+/** {@code trainyard search pause}, {@code resume} and {@code cancel}. */
+@Command(mixinStandardHelpOptions = true)
+final class SearchControlCommand extends ClusterCommand {
+  private final BiFunction<SearchesClient, String, SearchView> request;
+
   @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
-  private String search;
+  private String search = "";
 
-  SearchControlCommand(CommandContext context) {
+  SearchControlCommand(
+      CommandContext context, BiFunction<SearchesClient, String, SearchView> request) {
     super(context);
+    this.request = request;
   }
-
-  abstract SearchView send(SearchesClient searches, String searchId);
 
   @Override
   public Integer call() {
     SearchesClient searches = context.client().searches();
-    SearchView now = send(searches, SearchLookup.find(searches, search).searchId());
+    SearchView now = request.apply(searches, SearchLookup.find(searches, search).searchId());
     String text =
         "Search %s is %s: %s"
             .formatted(
                 now.searchId(),
                 context.terminal().style().state(now.state()),
                 Words.safe(now.reason()));
-    context.terminal().printSentences(json, now, List.of(text));
-    return ExitCode.OK;
+    return answer(now, text);
   }
 }

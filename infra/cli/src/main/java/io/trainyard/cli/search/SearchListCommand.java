@@ -5,13 +5,10 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard search list}: lists the searches. */
 @Command(name = "list", mixinStandardHelpOptions = true)
@@ -22,20 +19,16 @@ public final class SearchListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    TrainyardClient client = context.client();
-    SearchList searches = client.searches().list();
+    SearchList searches = context.client().searches().list();
     DatasetNames datasets =
         json
             ? DatasetNames.NONE
-            : DatasetNames.load(
-                client.datasets(), searches.searches().stream().map(SearchView::dataset));
+            : context.datasetNames(searches.searches().stream().map(SearchView::dataset));
     String empty = "There are no searches yet. See `trainyard search --help`.";
-    context.terminal().printList(json, searches, table(searches, datasets), empty);
-    return ExitCode.OK;
+    return answer(searches, table(searches, datasets), empty);
   }
 
   private Table table(SearchList searches, DatasetNames datasets) {
-    TimeFormat timeFormat = new TimeFormat(context.clock());
     Table table =
         new Table(
             "SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST VALIDATION", "AGE");
@@ -49,7 +42,7 @@ public final class SearchListCommand extends ClusterCommand {
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),
           ScoreText.value(search.bestScore()),
-          timeFormat.age(search.submittedAt()));
+          context.times().age(search.submittedAt()));
     }
     return table;
   }

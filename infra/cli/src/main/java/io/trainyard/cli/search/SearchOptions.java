@@ -5,7 +5,6 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.train.AnyModelType;
 import io.trainyard.cli.train.HyperparameterOptions;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
@@ -66,13 +65,9 @@ final class SearchOptions {
 
   /** The request; a UsageException names what is wrong for every dataset. */
   SearchRequest checkedRequest() {
-    try {
-      SearchRequest request = request(dataset);
-      var unused = checked(request);
-      return request;
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
+    SearchRequest request = UsageException.ifRefused(() -> request(dataset));
+    var unused = UsageException.ifRefused(() -> checked(request));
+    return request;
   }
 
   /** The settings as far as they are known without the dataset. */

@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 public final class SearchRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
-  private String search;
+  private String search = "";
 
   public SearchRemoveCommand(CommandContext context) {
     this.context = context;

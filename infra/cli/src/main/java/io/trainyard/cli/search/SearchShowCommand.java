@@ -6,7 +6,6 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.TimeFormat;
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.search.SearchView;
@@ -21,9 +20,8 @@ import picocli.CommandLine.Parameters;
 public final class SearchShowCommand extends ClusterCommand {
   private static final int LABEL_WIDTH = 11;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
-  private String search;
+  private String search = "";
 
   public SearchShowCommand(CommandContext context) {
     super(context);
@@ -42,21 +40,17 @@ public final class SearchShowCommand extends ClusterCommand {
 
   private void print(SearchView view) {
     TerminalOutput output = context.terminal();
-    TimeFormat timeFormat = new TimeFormat(context.clock());
+    TimeFormat timeFormat = context.times();
     line("search", view.searchId());
     line("name", view.name());
-    output.printWrapped(
-        label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()),
-        LABEL_WIDTH);
+    String state = output.style().state(view.state()) + ": " + Words.safe(view.reason());
+    output.printField("state", LABEL_WIDTH, state);
     line("model", ModelTypeText.of(view));
     ModelChoice choice = view.choice();
     if (choice != null) {
       line("choice", choice.reason());
     }
-    line(
-        "dataset",
-        DatasetNames.load(context.client().datasets(), Stream.of(view.dataset()))
-            .of(view.dataset(), null));
+    line("dataset", context.datasetNames(Stream.of(view.dataset())).of(view.dataset(), null));
     line("plan", SearchDetailsText.plan(view));
     line("varies", SearchDetailsText.space(view));
     line(
@@ -79,11 +73,7 @@ public final class SearchShowCommand extends ClusterCommand {
 
   private void line(String label, @Nullable String value) {
     if (value != null) {
-      context.terminal().printWrapped(label(label) + Words.safe(value), LABEL_WIDTH);
+      context.terminal().printField(label, LABEL_WIDTH, Words.safe(value));
     }
-  }
-
-  private String label(String label) {
-    return context.terminal().style().dim(label + " ".repeat(LABEL_WIDTH - label.length()));
   }
 }

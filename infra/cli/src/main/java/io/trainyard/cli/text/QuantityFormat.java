@@ -1,6 +1,5 @@
 package io.trainyard.cli.text;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.ByteSize;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -60,10 +59,5 @@ public final class QuantityFormat {
   /** Without trailing zeros or an exponent. */
   public static String number(double number) {
     return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
-  }
-
-  /** A value in the unit of a label, with all whole digits and at least four: 12,412 or 0.03125. */
-  public static String amount(double value) {
-    return Words.amount(value);
   }
 }

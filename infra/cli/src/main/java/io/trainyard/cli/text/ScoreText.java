@@ -1,6 +1,7 @@
 package io.trainyard.cli.text;
 
 import io.trainyard.client.compare.SharedItems;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RoundedEstimate;
@@ -24,7 +25,7 @@ public final class ScoreText {
     return switch (score.metric()) {
       case ACCURACY, F1 -> QuantityFormat.percent(score.value());
       case LOSS -> QuantityFormat.loss(score.value());
-      case ERROR -> QuantityFormat.amount(score.value());
+      case ERROR -> Words.amount(score.value());
     };
   }
 

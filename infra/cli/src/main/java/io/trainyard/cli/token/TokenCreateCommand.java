@@ -7,7 +7,6 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.model.HistoryNotice;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
@@ -21,9 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard token create}: prints only the secret on standard output, for scripts. */
 @Command(name = "create", mixinStandardHelpOptions = true)
 public final class TokenCreateCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "NAME", descriptionKey = "name")
-  private String name;
+  private String name = "";
 
   @Option(names = "--label", paramLabel = "LABEL")
   private @Nullable String label;
@@ -34,7 +32,7 @@ public final class TokenCreateCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    TokenRequest request = request();
+    TokenRequest request = UsageException.ifRefused(() -> new TokenRequest(name, label));
     TrainyardClient client = context.client();
     List<ModelView> allowed =
         client.models().list().models().stream()
@@ -58,13 +56,5 @@ public final class TokenCreateCommand extends ClusterCommand {
               + "` gives it to the newest.");
     }
     return ExitCode.OK;
-  }
-
-  private TokenRequest request() {
-    try {
-      return new TokenRequest(name, label);
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
   }
 }

@@ -3,12 +3,10 @@ package io.trainyard.cli.token;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.token.TokenList;
 import io.trainyard.contract.token.TokenView;
 import java.util.Objects;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard token list}: lists the predict tokens. */
 @Command(name = "list", mixinStandardHelpOptions = true)
@@ -20,22 +18,15 @@ public final class TokenListCommand extends ClusterCommand {
   @Override
   public Integer call() {
     TokenList tokens = context.client().tokens().list();
-    TimeFormat time = new TimeFormat(context.clock());
     Table table = new Table("ID", "~NAME", "~LABEL", "CREATED");
     for (TokenView token : tokens.tokens()) {
       table.row(
           token.id(),
           token.name(),
           Objects.requireNonNullElse(token.label(), "(all models)"),
-          time.ago(token.createdAt()));
+          context.times().ago(token.createdAt()));
     }
-    context
-        .terminal()
-        .printList(
-            json,
-            tokens,
-            table,
-            "There are no predict tokens. `trainyard token create NAME` creates one.");
-    return ExitCode.OK;
+    return answer(
+        tokens, table, "There are no predict tokens. `trainyard token create NAME` creates one.");
   }
 }

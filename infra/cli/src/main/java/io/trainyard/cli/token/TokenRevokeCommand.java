@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 public final class TokenRevokeCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "ID|NAME", descriptionKey = "id-name")
-  private String token;
+  private String token = "";
 
   public TokenRevokeCommand(CommandContext context) {
     this.context = context;

@@ -26,9 +26,8 @@ public final class CloneCommand implements Callable<Integer> {
 
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   @Option(names = "--set", paramLabel = "KEY=VALUE")
   private Map<String, String> settings = new LinkedHashMap<>();

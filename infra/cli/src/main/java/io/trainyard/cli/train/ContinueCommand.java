@@ -3,7 +3,6 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.run.RunLookup;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ContinueRequest;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +16,8 @@ import picocli.CommandLine.Parameters;
 public final class ContinueCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   @Option(names = "--epochs", paramLabel = "N", required = true)
   private int epochs;
@@ -35,16 +33,8 @@ public final class ContinueCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ContinueRequest request = checked();
+    ContinueRequest request = UsageException.ifRefused(() -> new ContinueRequest(epochs, from));
     return new SubmitAndFollow(context, how)
         .run((client, view) -> client.runs().proceed(RunLookup.find(client, run).runId(), request));
-  }
-
-  private ContinueRequest checked() {
-    try {
-      return new ContinueRequest(epochs, from);
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
   }
 }

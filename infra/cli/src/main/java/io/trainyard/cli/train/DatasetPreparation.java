@@ -9,14 +9,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
 
 /** Makes sure that the requested dataset is stored before a run or a search is submitted. */
-public final class DatasetPreparation {
-  private final DatasetsClient datasets;
-  private final PreparationView view;
-
-  public DatasetPreparation(DatasetsClient datasets, PreparationView view) {
-    this.datasets = datasets;
-    this.view = view;
-  }
+public record DatasetPreparation(DatasetsClient datasets, PreparationView view) {
 
   /**
    * Returns the name or complete id to train on. Stores MNIST if necessary; other datasets must

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
  * 130. Thread-safe.
  */
 public final class InterruptionNotice implements AutoCloseable {
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final boolean barOnTerminal;
   private final AtomicReference<List<String>> lines;
   private final Thread hook;
 
   private InterruptionNotice(
-      TerminalOutput commandOutput, boolean barOnTerminal, String beforeSubmission) {
-    this.commandOutput = commandOutput;
+      TerminalOutput terminal, boolean barOnTerminal, String beforeSubmission) {
+    this.terminal = terminal;
     this.barOnTerminal = barOnTerminal;
     this.lines = new AtomicReference<>(List.of(beforeSubmission));
     this.hook = new Thread(this::printNotice, "interruption");
@@ -30,10 +30,10 @@ public final class InterruptionNotice implements AutoCloseable {
    * @param what is submitted, such as {@code run}
    */
   public static InterruptionNotice install(
-      TerminalOutput commandOutput, boolean barOnTerminal, String what) {
+      TerminalOutput terminal, boolean barOnTerminal, String what) {
     InterruptionNotice notice =
         new InterruptionNotice(
-            commandOutput, barOnTerminal, "Interrupted before a " + what + " was submitted.");
+            terminal, barOnTerminal, "Interrupted before a " + what + " was submitted.");
     Runtime.getRuntime().addShutdownHook(notice.hook);
     return notice;
   }
@@ -62,10 +62,10 @@ public final class InterruptionNotice implements AutoCloseable {
 
   private void printNotice() {
     if (barOnTerminal) {
-      commandOutput.print("");
+      terminal.print("");
     }
     // The progress bar must not overwrite the notice.
-    commandOutput.close();
-    Objects.requireNonNull(lines.get()).forEach(commandOutput::notice);
+    terminal.close();
+    Objects.requireNonNull(lines.get()).forEach(terminal::notice);
   }
 }

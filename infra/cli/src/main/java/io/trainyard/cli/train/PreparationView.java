@@ -15,12 +15,12 @@ public interface PreparationView {
   void stored(StoreAnswer dataset);
 
   /** Prints one JSON object per event, or lines for people. */
-  static PreparationView of(TerminalOutput commandOutput, boolean json) {
-    return json ? new Json(commandOutput, new StreamEventJsonLines()) : new Text(commandOutput);
+  static PreparationView of(TerminalOutput terminal, boolean json) {
+    return json ? new Json(terminal, new StreamEventJsonLines()) : new Text(terminal);
   }
 
   /** Prints lines for people. */
-  record Text(TerminalOutput commandOutput) implements PreparationView {
+  record Text(TerminalOutput terminal) implements PreparationView {
     @Override
     public void step(String sentence) {
       print(Words.safe(sentence));
@@ -28,7 +28,7 @@ public interface PreparationView {
 
     @Override
     public void warning(String sentence) {
-      print(commandOutput.style().alarm(Words.safe(sentence)));
+      print(terminal.style().alarm(Words.safe(sentence)));
     }
 
     @Override
@@ -37,25 +37,25 @@ public interface PreparationView {
     }
 
     private void print(String text) {
-      commandOutput.printWrapped(text, 0);
+      terminal.printWrapped(text, 0);
     }
   }
 
   /** Prints one JSON object per event. */
-  record Json(TerminalOutput commandOutput, StreamEventJsonLines json) implements PreparationView {
+  record Json(TerminalOutput terminal, StreamEventJsonLines json) implements PreparationView {
     @Override
     public void step(String sentence) {
-      commandOutput.printJson(json.bare("step").put("message", sentence));
+      terminal.printJson(json.bare("step").put("message", sentence));
     }
 
     @Override
     public void warning(String sentence) {
-      commandOutput.printJson(json.bare("warning").put("message", sentence));
+      terminal.printJson(json.bare("warning").put("message", sentence));
     }
 
     @Override
     public void stored(StoreAnswer dataset) {
-      commandOutput.printJson(json.named("dataset", dataset));
+      terminal.printJson(json.named("dataset", dataset));
     }
   }
 }

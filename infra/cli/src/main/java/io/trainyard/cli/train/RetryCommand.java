@@ -12,9 +12,8 @@ import picocli.CommandLine.Parameters;
 public final class RetryCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run;
+  private String run = "";
 
   @Mixin private final FollowOptions how = new FollowOptions();
 

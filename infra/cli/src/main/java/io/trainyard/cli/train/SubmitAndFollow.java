@@ -1,12 +1,9 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.Console;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
-import io.trainyard.cli.text.TimeFormat;
-import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;
@@ -19,7 +16,7 @@ import io.trainyard.contract.score.Improvement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
@@ -91,9 +88,7 @@ final class SubmitAndFollow {
 
   /** Starts the cluster if necessary, and submits a run whose settings have been checked. */
   int runStartingCluster(RunSubmitter submitter) throws InterruptedException {
-    Console startConsole =
-        options.json() ? context.terminal().errorConsole() : context.terminal().console();
-    return run(submitter, startConsole);
+    return run(submitter, () -> context.ensureUp(options.json()));
   }
 
   /**
@@ -107,15 +102,14 @@ final class SubmitAndFollow {
           LearningRateWarning.print(run.hyperparameters().learningRate(), context.terminal());
           return run;
         },
-        null);
+        context::client);
   }
 
-  private int run(RunSubmitter submitter, @Nullable Console startConsole)
+  private int run(RunSubmitter submitter, Supplier<TrainyardClient> cluster)
       throws InterruptedException {
     try (InterruptionNotice notice =
         InterruptionNotice.install(context.terminal(), showsBar(), "run")) {
-      TrainyardClient client =
-          startConsole == null ? context.client() : context.cluster().ensureUp(startConsole);
+      TrainyardClient client = cluster.get();
       PreparationView preparation = PreparationView.of(context.terminal(), options.json());
       TrainingView view = view();
       RunView run = announce(submitter.submit(client, preparation), view, notice);
@@ -207,28 +201,23 @@ final class SubmitAndFollow {
   }
 
   private TrainingView view() {
-    TerminalOutput commandOutput = context.terminal();
+    TerminalOutput terminal = context.terminal();
     if (options.json()) {
-      return new TrainingJsonView(commandOutput);
+      return new TrainingJsonView(terminal);
     }
     TrainingProgressView progress =
         showsBar()
-            ? TrainingProgressView.bar(commandOutput, System::nanoTime)
-            : TrainingProgressView.lines(commandOutput, LINE_INTERVAL, System::nanoTime);
+            ? TrainingProgressView.bar(terminal, System::nanoTime)
+            : TrainingProgressView.lines(terminal, LINE_INTERVAL, System::nanoTime);
     TrainResultPrinter summary =
         new TrainResultPrinter(
-            commandOutput,
+            terminal,
             (run, result) -> AssessmentPrinter.of(context, run, result),
-            this::clusterMemoryBytes);
-    return new TrainingTextView(
-        commandOutput, new TimeFormat(context.clock()), progress, summary, this::datasetName);
+            context.cluster()::memoryBytes);
+    return new TrainingTextView(terminal, context.times(), progress, summary, this::datasetName);
   }
 
   private String datasetName(RunView run) {
-    return DatasetNames.load(context.client().datasets(), Stream.of(run.dataset())).of(run);
-  }
-
-  private OptionalLong clusterMemoryBytes() {
-    return context.cluster().memoryBytes();
+    return context.datasetNames(Stream.of(run.dataset())).of(run);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
 import io.trainyard.cli.cluster.OneWorkerNotice;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
@@ -45,7 +46,7 @@ public final class TrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    TrainOptions.Wanted wanted = options.wanted();
+    TrainOptions.Wanted wanted = UsageException.ifRefused(options::wanted);
     LearningRateWarning.print(wanted.spec().hyperparameters().learningRate(), context.terminal());
     return new SubmitAndFollow(context, how)
         .runStartingCluster((client, view) -> submit(client, view, wanted));

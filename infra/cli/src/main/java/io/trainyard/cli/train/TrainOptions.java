@@ -5,7 +5,6 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.dataset.DataFileOptions;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
@@ -43,11 +42,7 @@ final class TrainOptions {
   @Option(names = "--name", paramLabel = "NAME", description = "A name for the run.")
   private @Nullable String name;
 
-  @Option(
-      names = "--tags",
-      paramLabel = "TAG",
-      split = ",",
-      description = "Tags by which you can filter runs.")
+  @Option(names = "--tags", paramLabel = "TAG", split = ",", descriptionKey = "train-options.tags")
   private @Nullable List<String> tags;
 
   @Option(names = "--priority", paramLabel = "N", descriptionKey = "train-options.priority")
@@ -72,7 +67,7 @@ final class TrainOptions {
    */
   record Wanted(@Nullable ModelType model, @Nullable DataFile file, RunSpec spec) {}
 
-  /** Checks all that does not depend on the dataset; a UsageException says what is wrong. */
+  /** Checks all that does not depend on the dataset; an exception says what is wrong. */
   Wanted wanted() {
     if (first == null && dataset == null) {
       throw new UsageException(
@@ -80,19 +75,15 @@ final class TrainOptions {
               + Words.all(new ModelTypeNames(), "or")
               + ".");
     }
-    try {
-      TrainArguments given = TrainArguments.of(first, second);
-      ModelType model = given.model();
-      TaskRequest request = request(dataset);
-      RunSpec spec = model == null ? AnyModelType.spec(request, Set.of()) : request.toSpec(model);
-      Path data = given.data();
-      if (data == null) {
-        reading.requireUnused();
-      }
-      return new Wanted(model, data == null ? null : reading.of(data, dataset), spec);
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
+    TrainArguments given = TrainArguments.of(first, second);
+    ModelType model = given.model();
+    TaskRequest request = request(dataset);
+    RunSpec spec = model == null ? AnyModelType.spec(request, Set.of()) : request.toSpec(model);
+    Path data = given.data();
+    if (data == null) {
+      reading.requireUnused();
     }
+    return new Wanted(model, data == null ? null : reading.of(data, dataset), spec);
   }
 
   /** The request body; the cluster sets the defaults of omitted settings. */

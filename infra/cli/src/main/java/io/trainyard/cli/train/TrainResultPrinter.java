@@ -2,9 +2,8 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.AssessmentPrinter;
-import io.trainyard.cli.run.LearnedEpochsText;
 import io.trainyard.cli.run.RunResultText;
-import io.trainyard.cli.run.RunStateText;
+import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.run.RunError;
@@ -44,7 +43,7 @@ record TrainResultPrinter(
     if (!run.hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
     }
-    LearnedEpochsText.of(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
+    RunText.learnedEpochs(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
     labelled("Time:  " + text.times());
     labelled("Model: " + result.modelId());
     labelled(
@@ -57,7 +56,7 @@ record TrainResultPrinter(
   private String ending(RunView run) {
     RunError error = run.error();
     String why = error == null ? run.reason() : error.message() + " (" + error.code() + ")";
-    return "Run " + run.runId() + " " + RunStateText.of(run.state(), why, output.style());
+    return "Run " + run.runId() + " " + RunText.state(run.state(), why, output.style());
   }
 
   private static String memory(long bytes) {

@@ -9,23 +9,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
 final class TrainingJsonView implements TrainingView {
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final StreamEventJsonLines json = new StreamEventJsonLines();
 
   private @Nullable EncoderStep shownStep;
 
-  TrainingJsonView(TerminalOutput commandOutput) {
-    this.commandOutput = commandOutput;
+  TrainingJsonView(TerminalOutput terminal) {
+    this.terminal = terminal;
   }
 
   @Override
   public void submitted(RunView run) {
-    commandOutput.printJson(json.named("submitted", run));
+    terminal.printJson(json.named("submitted", run));
   }
 
   @Override
   public void event(StreamEvent event, FollowedRunState now) {
-    json.of(event).ifPresent(commandOutput::printJson);
+    json.of(event).ifPresent(terminal::printJson);
   }
 
   @Override
@@ -37,13 +37,13 @@ final class TrainingJsonView implements TrainingView {
   public void polled(RunView run) {
     EncoderStep step = EncoderStep.of(run).orElse(null);
     if (step != null && !step.equals(shownStep)) {
-      commandOutput.printJson(json.named("progress", step));
+      terminal.printJson(json.named("progress", step));
       shownStep = step;
     }
   }
 
   @Override
   public void finished(RunView run, @Nullable Improvement improvement) {
-    commandOutput.printJson(FinishedRunJson.of(run, improvement));
+    terminal.printJson(FinishedRunJson.of(run, improvement));
   }
 }

@@ -15,23 +15,22 @@ interface TrainingProgressView {
   void clear();
 
   /** A progress bar that is redrawn at most ten times a second. */
-  static TrainingProgressView bar(TerminalOutput commandOutput, LongSupplier nanos) {
-    return new Bar(commandOutput, new Pace(Duration.ofMillis(100), nanos));
+  static TrainingProgressView bar(TerminalOutput terminal, LongSupplier nanos) {
+    return new Bar(terminal, new Pace(Duration.ofMillis(100), nanos));
   }
 
   /** A new line at most once per interval. */
-  static TrainingProgressView lines(
-      TerminalOutput commandOutput, Duration pace, LongSupplier nanos) {
-    return new Lines(commandOutput, new Pace(pace, nanos));
+  static TrainingProgressView lines(TerminalOutput terminal, Duration pace, LongSupplier nanos) {
+    return new Lines(terminal, new Pace(pace, nanos));
   }
 
   final class Bar implements TrainingProgressView {
-    private final TerminalOutput commandOutput;
+    private final TerminalOutput terminal;
     private final Pace pace;
     private boolean drawn;
 
-    Bar(TerminalOutput commandOutput, Pace pace) {
-      this.commandOutput = commandOutput;
+    Bar(TerminalOutput terminal, Pace pace) {
+      this.terminal = terminal;
       this.pace = pace;
     }
 
@@ -40,34 +39,33 @@ interface TrainingProgressView {
       if (drawn && !pace.isDue()) {
         return;
       }
-      String line =
-          ProgressBarLine.of(now, commandOutput.width().getAsInt(), commandOutput.unicode());
-      commandOutput.redraw(line);
+      String line = ProgressBarLine.of(now, terminal.width().getAsInt(), terminal.unicode());
+      terminal.redraw(line);
       drawn = true;
     }
 
     @Override
     public void show(EncoderStep step) {
-      commandOutput.redraw(step.bar(commandOutput.width().getAsInt(), commandOutput.unicode()));
+      terminal.redraw(step.bar(terminal.width().getAsInt(), terminal.unicode()));
       drawn = true;
     }
 
     @Override
     public void clear() {
       if (drawn) {
-        commandOutput.redraw("");
+        terminal.redraw("");
         drawn = false;
       }
     }
   }
 
   final class Lines implements TrainingProgressView {
-    private final TerminalOutput commandOutput;
+    private final TerminalOutput terminal;
     private final Pace pace;
     private long shown;
 
-    Lines(TerminalOutput commandOutput, Pace pace) {
-      this.commandOutput = commandOutput;
+    Lines(TerminalOutput terminal, Pace pace) {
+      this.terminal = terminal;
       this.pace = pace;
     }
 
@@ -79,7 +77,7 @@ interface TrainingProgressView {
       }
       shown = now.iteration();
       String left = now.timeLeft().map(time -> ", ETA " + QuantityFormat.clock(time)).orElse("");
-      commandOutput.print(
+      terminal.print(
           "epoch %s/%s: %s %%, loss %s, %s%s"
               .formatted(
                   now.epoch(),
@@ -93,7 +91,7 @@ interface TrainingProgressView {
     @Override
     public void show(EncoderStep step) {
       if (pace.isDue()) {
-        commandOutput.print(step.line());
+        terminal.print(step.line());
       }
     }
 

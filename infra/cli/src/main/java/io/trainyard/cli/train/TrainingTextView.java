@@ -2,9 +2,7 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.LogView;
-import io.trainyard.cli.run.ParentRunText;
-import io.trainyard.cli.run.RestartedAttemptText;
-import io.trainyard.cli.run.RunStateText;
+import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
@@ -40,7 +38,7 @@ final class TrainingTextView implements TrainingView {
   private static final int INDENT = 2;
   private static final int MANY_EPOCHS = 20;
 
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final TimeFormat timeFormat;
   private final TrainingProgressView progress;
   private final TrainResultPrinter summary;
@@ -56,12 +54,12 @@ final class TrainingTextView implements TrainingView {
   private ScoreMetric metric = ScoreMetric.ACCURACY;
 
   TrainingTextView(
-      TerminalOutput commandOutput,
+      TerminalOutput terminal,
       TimeFormat timeFormat,
       TrainingProgressView progress,
       TrainResultPrinter summary,
       Function<RunView, String> datasetName) {
-    this.commandOutput = commandOutput;
+    this.terminal = terminal;
     this.timeFormat = timeFormat;
     this.progress = progress;
     this.summary = summary;
@@ -82,14 +80,14 @@ final class TrainingTextView implements TrainingView {
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
             .formatted(
-                commandOutput.style().bold(run.runId()),
+                terminal.style().bold(run.runId()),
                 ModelTypeText.of(run),
                 Words.safe(datasetName.apply(run)),
                 QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
                 run.hyperparameters().batchSize(),
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
-                parent == null ? "" : ", " + ParentRunText.of(parent)));
+                parent == null ? "" : ", " + RunText.parent(parent)));
     // The live stream starts with the submission, so it would seem to queue the run again.
     if (run.state() != RunState.STARTING) {
       state(run.state(), reasonOf(run), 0);
@@ -149,8 +147,8 @@ final class TrainingTextView implements TrainingView {
     progress.clear();
     summary.print(run);
     if (improvement != null) {
-      commandOutput.print("");
-      commandOutput.printWrapped(commandOutput.style().bold(Words.safe(improvement.sentence())), 0);
+      terminal.print("");
+      terminal.printWrapped(terminal.style().bold(Words.safe(improvement.sentence())), 0);
     }
   }
 
@@ -178,14 +176,14 @@ final class TrainingTextView implements TrainingView {
     attempt = number;
     if (!shownBefore && !state.isTerminal()) {
       shownReason = reason;
-      line(RunStateText.of(state, reason, commandOutput.style()));
+      line(RunText.state(state, reason, terminal.style()));
     }
   }
 
   private static String more(RunChange change) {
     return change.state() == RunState.PAUSED
         ? "; to continue: `trainyard resume " + change.runId() + "`"
-        : RestartedAttemptText.of(change);
+        : RunText.restart(change);
   }
 
   private void epoch(Metric.Epoch epoch) {
@@ -225,7 +223,7 @@ final class TrainingTextView implements TrainingView {
   }
 
   private void loud(LogLine log) {
-    line(commandOutput.style().alarm(LogView.line(timeFormat, log, null)));
+    line(terminal.style().alarm(LogView.line(timeFormat, log, null)));
   }
 
   private void connection(StreamEvent event) {
@@ -240,6 +238,6 @@ final class TrainingTextView implements TrainingView {
 
   private void line(String text) {
     progress.clear();
-    commandOutput.printWrapped(text, INDENT);
+    terminal.printWrapped(text, INDENT);
   }
 }

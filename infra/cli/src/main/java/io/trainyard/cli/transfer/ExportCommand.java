@@ -63,19 +63,16 @@ public final class ExportCommand extends ClusterCommand {
     List<String> named =
         models.stream().map(model -> ModelLookup.withoutLast(client, model)).toList();
     Export what = new Export(RunLookup.ids(client, runs), named, datasets, withDatasets);
-    TerminalOutput commandOutput = context.terminal();
-    TransferProgressLine line =
-        new TransferProgressLine(commandOutput, !json, "Exporting", "Checking the file ...");
+    TerminalOutput terminal = context.terminal();
     ExportIndex index;
-    try {
+    try (TransferProgressLine line =
+        new TransferProgressLine(terminal, !json, "Exporting", "Checking the file ...")) {
       index = client.transfers().export(what, destination, line);
-    } finally {
-      line.clear();
     }
     if (json) {
-      commandOutput.printJson(report(index, destination));
+      terminal.printJson(report(index, destination));
     } else {
-      commandOutput.print(
+      terminal.print(
           "Exported %s to %s (%s)."
               .formatted(
                   contents(index),
@@ -83,7 +80,7 @@ public final class ExportCommand extends ClusterCommand {
                   QuantityFormat.bytes(destination.toFile().length())));
     }
     HistoryNotice.print(
-        commandOutput,
+        terminal,
         client.models().list().models().stream().filter(one -> index.runs().contains(one.runId())));
     return ExitCode.OK;
   }

@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard import}: imports a file that {@code trainyard export} has written. */
 @Command(name = "import", mixinStandardHelpOptions = true)
 public final class ImportCommand extends ClusterCommand {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "FILE", descriptionKey = "file")
-  private Path file;
+  private Path file = Path.of("");
 
   public ImportCommand(CommandContext context) {
     super(context);
@@ -31,21 +30,18 @@ public final class ImportCommand extends ClusterCommand {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UsageException("The file \"" + file + "\" does not exist or cannot be read.");
     }
-    TerminalOutput commandOutput = context.terminal();
-    TransferProgressLine line =
-        new TransferProgressLine(
-            commandOutput, !json, "Uploading", "The master checks and stores the file ...");
+    TerminalOutput terminal = context.terminal();
     ImportAnswer answer;
-    try {
+    try (TransferProgressLine line =
+        new TransferProgressLine(
+            terminal, !json, "Uploading", "The master checks and stores the file ...")) {
       answer = context.client().transfers().take(file, line);
-    } finally {
-      line.clear();
     }
     if (json) {
-      commandOutput.printJson(answer);
+      terminal.printJson(answer);
     } else {
-      answer.datasets().forEach(dataset -> commandOutput.print(sentence(dataset)));
-      answer.runs().forEach(run -> commandOutput.print(sentence(run)));
+      answer.datasets().forEach(dataset -> terminal.print(sentence(dataset)));
+      answer.runs().forEach(run -> terminal.print(sentence(run)));
     }
     return ExitCode.OK;
   }

@@ -9,15 +9,9 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /** Waits for a change of the local cluster after a worker was added or removed. For one thread. */
-final class ClusterStatusWait {
+record ClusterStatusWait(SupervisorClient supervisor) {
   /** As long as the supervisor lets a worker start on a busy computer. */
   private static final Duration LONGEST = Duration.ofMinutes(10);
-
-  private final SupervisorClient supervisorClient;
-
-  ClusterStatusWait(SupervisorClient supervisorClient) {
-    this.supervisorClient = supervisorClient;
-  }
 
   /**
    * Returns the first status that meets the condition.
@@ -27,7 +21,7 @@ final class ClusterStatusWait {
    */
   LocalClusterStatus awaitStatus(Predicate<LocalClusterStatus> condition, String otherwise)
       throws IOException {
-    StatusWatch watch = supervisorClient.watch();
+    StatusWatch watch = supervisor.watch();
     long end = System.nanoTime() + LONGEST.toNanos();
     while (true) {
       Duration left = Duration.ofNanos(Math.max(0, end - System.nanoTime()));

@@ -2,22 +2,19 @@ package io.trainyard.cli.worker;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.UsageException;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard worker add}: starts more workers in the running local cluster. */
 @Command(name = "add", mixinStandardHelpOptions = true)
-public final class WorkerAddCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
+public final class WorkerAddCommand extends ProcessCommand {
   @Option(names = "--count", paramLabel = "N")
   private int count = 1;
 
@@ -25,8 +22,7 @@ public final class WorkerAddCommand implements Callable<Integer> {
   private boolean detach;
 
   public WorkerAddCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override
@@ -35,17 +31,17 @@ public final class WorkerAddCommand implements Callable<Integer> {
     if (count < 1) {
       throw new UsageException("--count must be at least 1.");
     }
-    SupervisorClient supervisorClient = new SupervisorClient(console.home());
+    SupervisorClient supervisor = new SupervisorClient(console.home());
     List<String> added = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      added.add(supervisorClient.addWorker());
+      added.add(supervisor.addWorker());
     }
     if (detach) {
       added.forEach(worker -> console.print(worker + " is starting."));
       return ExitCode.OK;
     }
     LocalClusterStatus ready =
-        new ClusterStatusWait(supervisorClient)
+        new ClusterStatusWait(supervisor)
             .awaitStatus(
                 status -> added.stream().allMatch(worker -> isUp(worker, status)),
                 "did not start in time; see its log in " + console.home().folder());

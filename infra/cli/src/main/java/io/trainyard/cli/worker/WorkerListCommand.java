@@ -5,7 +5,6 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunProgress;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard worker list}: lists the workers that the master knows. */
 @Command(name = "list", mixinStandardHelpOptions = true)
@@ -29,12 +27,10 @@ public final class WorkerListCommand extends ClusterCommand {
         context.cluster().runsEmbedded()
             ? "No worker runs. One starts when there is work."
             : "The master has not received a heartbeat from any worker yet.";
-    context.terminal().printList(json, workers, table(workers), empty);
-    return ExitCode.OK;
+    return answer(workers, table(workers), empty);
   }
 
   private Table table(WorkerList workers) {
-    TimeFormat timeFormat = new TimeFormat(context.clock());
     Map<String, String> names = json ? Map.of() : RunLookup.namesOnWorkers(context.client());
     Table table =
         new Table("WORKER", "STATE", ">FREE", "RUN", "~NAME", ">ITEMS/S", "ADDRESS", "HEARTBEAT");
@@ -50,7 +46,7 @@ public final class WorkerListCommand extends ClusterCommand {
               run == null ? Objects.toString(worker.helpedRunId(), "") : run.runId(), ""),
           speed(run),
           worker.address().replaceFirst("^http://", ""),
-          worker.lastSeen() == null ? "" : timeFormat.ago(worker.lastSeen()));
+          worker.lastSeen() == null ? "" : context.times().ago(worker.lastSeen()));
     }
     return table;
   }

@@ -2,34 +2,29 @@ package io.trainyard.cli.worker;
 
 import io.trainyard.cli.ChosenCluster;
 import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
 import io.trainyard.localcluster.control.SupervisorClient;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard worker remove}: stops a worker of the running local cluster. */
 @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true)
-public final class WorkerRemoveCommand implements Callable<Integer> {
-  private final Console console;
-  private final ChosenCluster cluster;
-
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+public final class WorkerRemoveCommand extends ProcessCommand {
   @Parameters(paramLabel = "WORKER", descriptionKey = "worker")
-  private String worker;
+  private String worker = "";
 
   public WorkerRemoveCommand(Console console, ChosenCluster cluster) {
-    this.console = console;
-    this.cluster = cluster;
+    super(console, cluster);
   }
 
   @Override
   public Integer call() throws Exception {
     WorkerCommand.requireLocalCluster(cluster);
-    SupervisorClient supervisorClient = new SupervisorClient(console.home());
-    supervisorClient.removeWorker(worker);
+    SupervisorClient supervisor = new SupervisorClient(console.home());
+    supervisor.removeWorker(worker);
     var unused =
-        new ClusterStatusWait(supervisorClient)
+        new ClusterStatusWait(supervisor)
             .awaitStatus(
                 status ->
                     status.services().stream().noneMatch(service -> service.name().equals(worker)),

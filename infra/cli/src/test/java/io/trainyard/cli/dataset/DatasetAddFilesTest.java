@@ -113,6 +113,7 @@ class DatasetAddFilesTest extends DatasetAddFixture {
       {"dataset", "add", folder + "/none.csv"},
       {"dataset", "add", "" + table, "--resize", "28"},
       {"dataset", "add", "" + table, "--test-share", "2"},
+      {"dataset", "add", "" + table, "--tag-separator", ""},
       {"dataset", "add", "" + table, "--column", "age"},
       {"dataset", "add", "" + table, "--column", "age=prose"},
       {"dataset", "add", "" + table, "--column", "age=class", "--label", "sex"},
@@ -128,6 +129,7 @@ class DatasetAddFilesTest extends DatasetAddFixture {
         .contains("/none.csv\"")
         .contains("--resize must be rows x columns, such as 28x28, not \"28\".")
         .contains("--test-share must be above 0")
+        .contains("--tag-separator must be at least one character")
         .contains("--column must be NAME=USE, not \"age\".")
         .contains(
             "\"prose\" is no use of a column; there are number, yes-no, date, category, class,")

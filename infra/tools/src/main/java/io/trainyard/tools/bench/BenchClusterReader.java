@@ -1,6 +1,5 @@
 package io.trainyard.tools.bench;
 
-import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.ClusterView;
@@ -12,8 +11,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads the workers and the metrics of the measured cluster. For one thread. */
 record BenchClusterReader(TrainyardClient client, Poller poller) {
@@ -38,10 +35,7 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
 
   /** Waits until this many workers have a free slot, as reported by their heartbeats. */
   void awaitFreeWorkers(int wanted) throws InterruptedException {
-    CompletableFuture<Long> idle =
-        poller.pollUntilPresent(() -> freeWorkers(wanted), POLL_INTERVAL);
-    if (!FutureWait.completesWithin(idle, FREE_WORKERS_TIMEOUT)) {
-      idle.cancel(false);
+    if (!poller.becomesTrue(() -> freeWorkers() >= wanted, POLL_INTERVAL, FREE_WORKERS_TIMEOUT)) {
       throw new TrainyardException(
           ErrorCode.NOT_READY,
           "Other runs keep the workers busy, and the bench needs "
@@ -50,13 +44,11 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
     }
   }
 
-  private Optional<Long> freeWorkers(int wanted) {
+  private long freeWorkers() {
     ClusterView view = client.cluster().view();
-    long free =
-        waitsForWork(view)
-            ? 1
-            : view.workers().stream().filter(one -> one.isUp() && one.freeSlots() > 0).count();
-    return free < wanted ? Optional.empty() : Optional.of(free);
+    return waitsForWork(view)
+        ? 1
+        : view.workers().stream().filter(one -> one.isUp() && one.freeSlots() > 0).count();
   }
 
   /** The embedded mode starts its worker for the next run. */

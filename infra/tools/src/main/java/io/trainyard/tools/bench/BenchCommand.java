@@ -4,7 +4,6 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.UsageException;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.localcluster.install.Installation;
@@ -98,10 +97,7 @@ public final class BenchCommand extends ClusterCommand {
   }
 
   private List<ModelType> types() {
-    try {
-      return models.stream().map(String::strip).map(ModelType::parse).distinct().toList();
-    } catch (TrainyardException e) {
-      throw new UsageException(e.problem().detail(), e);
-    }
+    return UsageException.ifRefused(
+        () -> models.stream().map(String::strip).map(ModelType::parse).distinct().toList());
   }
 }

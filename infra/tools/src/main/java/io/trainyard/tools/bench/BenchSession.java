@@ -27,8 +27,7 @@ record BenchSession(
   /** Starts the cluster if necessary. With JSON output, its progress goes to the error stream. */
   static BenchSession open(CommandContext context, boolean json) {
     TerminalOutput output = context.terminal();
-    TrainyardClient client =
-        context.cluster().ensureUp(json ? output.errorConsole() : output.console());
+    TrainyardClient client = context.ensureUp(json);
     return new BenchSession(
         new BenchClusterReader(client, Poller.onDaemonThread()),
         OpenBenchRuns.withShutdownHook(client, output),

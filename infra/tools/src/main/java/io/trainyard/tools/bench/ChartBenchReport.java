@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The output of {@code bench --charts --json}: how smoothly the control center draws its charts,
@@ -90,21 +91,15 @@ public record ChartBenchReport(
       if (process.waitFor() != 0) {
         throw failed("it ended with code " + process.exitValue(), null);
       }
-      ProcessOutput processOutput = Json.read(out, ProcessOutput.class);
+      ProcessOutput got = Json.read(out, ProcessOutput.class);
       return new ChartBenchReport(
-          Machine.here(),
-          processOutput.series(),
-          processOutput.pointsPerSecond(),
-          processOutput.seconds(),
-          processOutput.entries(),
-          processOutput.table());
+          Machine.here(), got.series, got.pointsPerSecond, got.seconds, got.entries, got.table);
     } catch (IOException e) {
       throw failed(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static TrainyardException failed(
-      String why, @org.jspecify.annotations.Nullable IOException cause) {
+  private static TrainyardException failed(String why, @Nullable IOException cause) {
     return new TrainyardException(
         ErrorCode.INTERNAL, "The bench could not measure the charts: " + why + ".", cause);
   }

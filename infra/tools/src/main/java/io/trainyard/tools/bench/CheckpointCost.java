@@ -20,16 +20,12 @@ record CheckpointCost(long count, double seconds, long bytes, @Nullable Double s
 
   /** The cost since the nodes started, from the metrics of each node in Prometheus' format. */
   static CheckpointCost of(List<String> nodes) {
-    List<PrometheusMetrics> texts = nodes.stream().map(PrometheusMetrics::new).toList();
+    PrometheusMetrics all = PrometheusMetrics.of(nodes);
     return new CheckpointCost(
-        Math.round(sum(texts, SAVED + "_count")),
-        sum(texts, SAVED + "_sum"),
-        Math.round(sum(texts, BYTES)),
+        Math.round(all.sum(SAVED + "_count")),
+        all.sum(SAVED + "_sum"),
+        Math.round(all.sum(BYTES)),
         null);
-  }
-
-  private static double sum(List<PrometheusMetrics> texts, String name) {
-    return texts.stream().mapToDouble(text -> text.sum(name)).sum();
   }
 
   /** The cost since an earlier reading, during a training of this duration. */

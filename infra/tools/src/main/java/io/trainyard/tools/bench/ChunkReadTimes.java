@@ -23,7 +23,7 @@ record ChunkReadTimes(Source redis, Source cassandra, @Nullable Double cassandra
 
   /** Reads the metrics of each node in Prometheus' format. */
   static ChunkReadTimes of(List<String> nodes) {
-    List<PrometheusMetrics> texts = nodes.stream().map(PrometheusMetrics::new).toList();
+    PrometheusMetrics texts = PrometheusMetrics.of(nodes);
     Source redis = source(texts, "redis");
     Source cassandra = source(texts, "cassandra");
     return new ChunkReadTimes(redis, cassandra, ratio(redis.meanMillis(), cassandra.meanMillis()));
@@ -33,10 +33,10 @@ record ChunkReadTimes(Source redis, Source cassandra, @Nullable Double cassandra
     return redis == null || cassandra == null || redis <= 0 ? null : cassandra / redis;
   }
 
-  private static Source source(List<PrometheusMetrics> nodes, String name) {
+  private static Source source(PrometheusMetrics nodes, String name) {
     String label = "source=\"" + name + "\"";
-    double seconds = nodes.stream().mapToDouble(node -> node.sum(METRIC + "_sum", label)).sum();
-    double reads = nodes.stream().mapToDouble(node -> node.sum(METRIC + "_count", label)).sum();
+    double seconds = nodes.sum(METRIC + "_sum", label);
+    double reads = nodes.sum(METRIC + "_count", label);
     return new Source(Math.round(reads), reads > 0 ? seconds * 1000 / reads : null);
   }
 }

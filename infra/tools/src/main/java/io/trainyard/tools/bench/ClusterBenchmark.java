@@ -20,7 +20,7 @@ final class ClusterBenchmark {
   private static final int STARTS = 5;
 
   private final BenchSession session;
-  private final BenchClusterReader benchClusterReader;
+  private final BenchClusterReader reader;
   private final LongSupplier nanos;
   private final Plan plan;
   private final List<Double> delays = new ArrayList<>();
@@ -45,7 +45,7 @@ final class ClusterBenchmark {
 
   ClusterBenchmark(BenchSession session, Plan plan) {
     this.session = session;
-    this.benchClusterReader = session.reader();
+    this.reader = session.reader();
     this.nanos = session.nanos();
     this.plan = plan;
   }
@@ -67,7 +67,7 @@ final class ClusterBenchmark {
         stored.dataset(),
         plan.quick(),
         stored.store(),
-        ChunkReadTimes.of(benchClusterReader.metrics()),
+        ChunkReadTimes.of(reader.metrics()),
         BenchReport.Start.of(starts),
         delays.isEmpty() ? null : BenchReport.Delivery.of(new SampleStatistics(delays)),
         trainings,
@@ -108,7 +108,7 @@ final class ClusterBenchmark {
     List<Double> millis = new ArrayList<>();
     for (int start = 1; start <= STARTS; start++) {
       session.notice("Starting short run " + start + " of " + STARTS + " ...");
-      benchClusterReader.awaitFreeWorkers(1);
+      reader.awaitFreeWorkers(1);
       long from = nanos.getAsLong();
       try (BenchRun benchRun = submit(ModelType.MLP, dataset, "start " + start, false)) {
         millis.add((benchRun.awaitRunning() - from) / 1e6);
@@ -122,8 +122,8 @@ final class ClusterBenchmark {
       throws InterruptedException {
     String name = modelName(model);
     session.notice("Training " + name + " ...");
-    benchClusterReader.awaitFreeWorkers(1);
-    CheckpointCost before = CheckpointCost.of(benchClusterReader.metrics());
+    reader.awaitFreeWorkers(1);
+    CheckpointCost before = CheckpointCost.of(reader.metrics());
     try (BenchRun benchRun = submit(model, dataset, name, plan.quick())) {
       RunView run = benchRun.awaitEnd();
       RunResult result = result(run);
@@ -137,7 +137,7 @@ final class ClusterBenchmark {
           benchRun.timings().accuracies(),
           result.testAccuracy(),
           result.seconds(),
-          CheckpointCost.of(benchClusterReader.metrics()).since(before, result.seconds().train()));
+          CheckpointCost.of(reader.metrics()).since(before, result.seconds().train()));
     }
   }
 
@@ -145,14 +145,14 @@ final class ClusterBenchmark {
     if (!plan.models().contains(ModelType.MLP)) {
       return "mlp is not one of the models";
     }
-    return benchClusterReader.workerCount() < 2 ? "the cluster has only one worker" : null;
+    return reader.workerCount() < 2 ? "the cluster has only one worker" : null;
   }
 
   /** Null if both runs ran on the same worker, one after the other. */
   private BenchReport.@Nullable Parallel measureParallel(
       List<BenchReport.Training> trainings, String dataset) throws InterruptedException {
     session.notice("Training mlp on two workers at the same time ...");
-    benchClusterReader.awaitFreeWorkers(2);
+    reader.awaitFreeWorkers(2);
     try (BenchRun left = submit(ModelType.MLP, dataset, "mlp left", plan.quick());
         BenchRun right = submit(ModelType.MLP, dataset, "mlp right", plan.quick())) {
       RunView one = left.awaitEnd();

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenBenchRuns implements AutoCloseable {
   private final TrainyardClient client;
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final Set<String> open = new LinkedHashSet<>();
   private final Thread hook = new Thread(this::cancelAll, "bench-interruption");
   private boolean stopped;
 
-  private OpenBenchRuns(TrainyardClient client, TerminalOutput commandOutput) {
+  private OpenBenchRuns(TrainyardClient client, TerminalOutput terminal) {
     this.client = client;
-    this.commandOutput = commandOutput;
+    this.terminal = terminal;
   }
 
-  static OpenBenchRuns withShutdownHook(TrainyardClient client, TerminalOutput commandOutput) {
-    OpenBenchRuns runs = new OpenBenchRuns(client, commandOutput);
+  static OpenBenchRuns withShutdownHook(TrainyardClient client, TerminalOutput terminal) {
+    OpenBenchRuns runs = new OpenBenchRuns(client, terminal);
     Runtime.getRuntime().addShutdownHook(runs.hook);
     return runs;
   }
@@ -64,9 +64,9 @@ final class OpenBenchRuns implements AutoCloseable {
     for (String id : open) {
       try {
         cancel(id);
-        commandOutput.notice("Cancelled run " + id + ".");
+        terminal.notice("Cancelled run " + id + ".");
       } catch (TrainyardException e) {
-        commandOutput.notice(
+        terminal.notice(
             "Run %s could not be cancelled: %s Cancel it with `trainyard cancel %s`."
                 .formatted(id, e.problem().detail(), id));
       }

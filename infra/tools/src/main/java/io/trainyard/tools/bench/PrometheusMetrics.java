@@ -5,6 +5,11 @@ import java.util.List;
 /** The metrics of a node in Prometheus' text format. */
 record PrometheusMetrics(String text) {
 
+  /** Those of several nodes, which are then summed up together. */
+  static PrometheusMetrics of(List<String> nodes) {
+    return new PrometheusMetrics(String.join("\n", nodes));
+  }
+
   /** The sum of all series with this exact name and label; 0 if there is none. */
   double sum(String name, String label) {
     return text.lines()

@@ -23,7 +23,7 @@ final class FaultInjector {
   private final ProcessSignals signals;
   private final RecoveryTimer recoveryTimer;
   private final ScheduledExecutorService schedule;
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final LongSupplier nanos;
   private final long startedAt;
   private final List<InjectedFault> injected = new ArrayList<>();
@@ -58,7 +58,7 @@ final class FaultInjector {
       ProcessSignals signals,
       RecoveryTimer recoveryTimer,
       ScheduledExecutorService schedule,
-      TerminalOutput commandOutput,
+      TerminalOutput terminal,
       LongSupplier nanos) {
     this.plan = plan;
     this.cluster = cluster;
@@ -66,7 +66,7 @@ final class FaultInjector {
     this.signals = signals;
     this.recoveryTimer = recoveryTimer;
     this.schedule = schedule;
-    this.commandOutput = commandOutput;
+    this.terminal = terminal;
     this.nanos = nanos;
     this.startedAt = nanos.getAsLong();
   }
@@ -78,11 +78,11 @@ final class FaultInjector {
     Optional<ProcessIdentity> process =
         service.flatMap(s -> Optional.ofNullable(s.pid())).flatMap(ProcessIdentity::of);
     if (process.isEmpty()) {
-      commandOutput.notice(fault + " was skipped, because the service does not run");
+      terminal.notice(fault + " was skipped, because the service does not run");
       return;
     }
     double at = (nanos.getAsLong() - startedAt) / 1e9;
-    commandOutput.notice(fault + " at " + Math.round(at) + " s");
+    terminal.notice(fault + " at " + Math.round(at) + " s");
     Optional<AffectedRun> run =
         service.get().kind() == ServiceKind.WORKER
             ? AffectedRun.of(fault.service(), master.runs())

@@ -10,18 +10,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Sends random requests to pause, resume, steer, prioritize or cancel runs. For one thread. */
-final class RandomRunRequests {
+record RandomRunRequests(RunsClient runs, SoakRequestLog requestLog, SplittableRandom random) {
   private static final int MAX_RUNS = 50;
-
-  private final RunsClient runs;
-  private final SoakRequestLog requestLog;
-  private final SplittableRandom random;
-
-  RandomRunRequests(RunsClient runs, SoakRequestLog requestLog, long seed) {
-    this.runs = runs;
-    this.requestLog = requestLog;
-    this.random = new SplittableRandom(seed);
-  }
 
   /** Sends one request for a random unfinished run, if there is one. */
   void sendOne() {

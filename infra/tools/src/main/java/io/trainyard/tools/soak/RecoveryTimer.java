@@ -12,20 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Measures how long the cluster or a run takes to recover from a fault. Thread-safe. */
-final class RecoveryTimer {
+record RecoveryTimer(
+    SoakCluster cluster, TrainyardClient master, Poller poller, LongSupplier nanos) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-  private final SoakCluster cluster;
-  private final TrainyardClient master;
-  private final Poller poller;
-  private final LongSupplier nanos;
-
-  RecoveryTimer(SoakCluster cluster, TrainyardClient master, Poller poller, LongSupplier nanos) {
-    this.cluster = cluster;
-    this.master = master;
-    this.poller = poller;
-    this.nanos = nanos;
-  }
 
   /**
    * Seconds until the cluster is healthy and the service has a new process if its old one ended.

@@ -1,6 +1,7 @@
 package io.trainyard.tools.soak;
 
 import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunView;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,7 @@ record RunOutcomeCounts(
         count(
             attempts(runs).filter(attempt -> LOSSES.contains(attempt.outcome())),
             attempt -> attempt.outcome() + ": " + attempt.why()),
-        count(
-            runs.stream().filter(run -> run.error() != null),
-            run -> String.valueOf(run.error() == null ? null : run.error().code())));
+        count(runs.stream().flatMap(run -> Stream.ofNullable(run.error())), RunError::code));
   }
 
   private static Stream<AttemptView> attempts(List<RunView> runs) {

@@ -11,26 +11,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Clients that read runs and events for a short time and then disconnect. For one thread. */
-final class ShortVisits {
+record ShortVisits(
+    TrainyardClient client,
+    SoakRequestLog requestLog,
+    ScheduledExecutorService schedule,
+    SplittableRandom random) {
   private static final int MAX_RUNS = 50;
   private static final int MAX_SECONDS = 60;
   private static final int POINTS = 2_000;
-
-  private final TrainyardClient client;
-  private final SoakRequestLog requestLog;
-  private final ScheduledExecutorService schedule;
-  private final SplittableRandom random;
-
-  ShortVisits(
-      TrainyardClient client,
-      SoakRequestLog requestLog,
-      ScheduledExecutorService schedule,
-      long seed) {
-    this.client = client;
-    this.requestLog = requestLog;
-    this.schedule = schedule;
-    this.random = new SplittableRandom(seed);
-  }
 
   /** Reads a random run with its metrics, and follows its events for up to a minute. */
   void visit() {

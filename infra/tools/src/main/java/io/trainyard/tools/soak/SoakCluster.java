@@ -40,7 +40,7 @@ final class SoakCluster implements AutoCloseable {
   private final ProcessSignals signals;
   private final boolean temporary;
   private final TrainyardHome home;
-  private final SupervisorClient supervisorClient;
+  private final SupervisorClient supervisor;
   private final Thread hook = new Thread(this::stop, "soak-end");
   private volatile boolean kept;
   private boolean ended;
@@ -50,7 +50,7 @@ final class SoakCluster implements AutoCloseable {
     this.signals = signals;
     this.temporary = temporary;
     this.home = console.home();
-    this.supervisorClient = new SupervisorClient(home);
+    this.supervisor = new SupervisorClient(home);
   }
 
   /**
@@ -63,8 +63,9 @@ final class SoakCluster implements AutoCloseable {
   static SoakCluster start(@Nullable Path folder, Console progress, ProcessSignals signals)
       throws IOException, InterruptedException {
     Path path = folder == null ? Files.createTempDirectory("trainyard-soak-") : folder;
-    SoakCluster cluster = new SoakCluster(consoleFor(path, progress), signals, folder == null);
-    if (cluster.supervisorClient.process().isPresent()) {
+    Console console = progress.with(Map.of("TRAINYARD_HOME", path.toString()));
+    SoakCluster cluster = new SoakCluster(console, signals, folder == null);
+    if (cluster.supervisor.process().isPresent()) {
       throw new LocalClusterException(
           "A cluster is already running in " + path + "; choose another --home.");
     }
@@ -96,12 +97,6 @@ final class SoakCluster implements AutoCloseable {
     return settings;
   }
 
-  private static Console consoleFor(Path path, Console like) {
-    Map<String, String> environment = new HashMap<>(like.environment());
-    environment.put("TRAINYARD_HOME", path.toString());
-    return new Console(environment, like.writer(), like.errorWriter(), like.input(), false);
-  }
-
   Path folder() {
     return home.folder();
   }
@@ -130,7 +125,7 @@ final class SoakCluster implements AutoCloseable {
   /** The services as the supervisor reports them; empty if it does not answer. */
   List<ServiceStatus> services() {
     try {
-      return supervisorClient.status().map(LocalClusterStatus::services).orElse(List.of());
+      return supervisor.status().map(LocalClusterStatus::services).orElse(List.of());
     } catch (IOException | LocalClusterException e) {
       return List.of();
     }

@@ -55,29 +55,29 @@ public final class SoakCommand implements Callable<Integer> {
               + ", and --ending and --fault-interval at least 1.");
     }
     long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000) : seed;
-    TerminalOutput commandOutput = TerminalOutput.of(console);
-    commandOutput.notice("The seed is " + drawn + ".");
+    TerminalOutput terminal = TerminalOutput.of(console);
+    terminal.notice("The seed is " + drawn + ".");
     return soak(
             new SoakExecution.Plan(
                 minutes, drawn, Duration.ofMinutes(faultInterval), Duration.ofMinutes(ending)),
-            commandOutput)
+            terminal)
         ? ExitCode.OK
         : ExitCode.SOFTWARE;
   }
 
   /** Prints the report before it stops the cluster, which takes a while. */
-  private boolean soak(SoakExecution.Plan plan, TerminalOutput commandOutput)
+  private boolean soak(SoakExecution.Plan plan, TerminalOutput terminal)
       throws IOException, InterruptedException {
     ProcessSignals signals = new ProcessSignals();
-    try (SoakCluster cluster = SoakCluster.start(home, commandOutput.errorConsole(), signals);
+    try (SoakCluster cluster = SoakCluster.start(home, terminal.errorConsole(), signals);
         SoakExecution soakExecution =
             new SoakExecution(
-                plan, cluster, signals, commandOutput, System::nanoTime, Clock.systemUTC())) {
+                plan, cluster, signals, terminal, System::nanoTime, Clock.systemUTC())) {
       if (keep) {
         cluster.keep();
       }
       SoakReport report = soakExecution.run();
-      commandOutput.printResult(json, report, new SoakText(report).lines(commandOutput.style()));
+      terminal.printResult(json, report, new SoakText(report).lines(terminal.style()));
       return report.ok();
     }
   }

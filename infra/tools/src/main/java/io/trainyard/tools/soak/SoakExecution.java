@@ -10,13 +10,14 @@ import io.trainyard.contract.error.TrainyardException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Runs load and faults on a cluster for a time and then checks the invariants. For one thread. */
@@ -34,14 +35,14 @@ final class SoakExecution implements AutoCloseable {
   private final Plan plan;
   private final SoakCluster cluster;
   private final ProcessSignals signals;
-  private final TerminalOutput commandOutput;
+  private final TerminalOutput terminal;
   private final LongSupplier nanos;
   private final ScheduledExecutorService schedule;
   private final Poller poller;
   private final TrainyardClient client;
   private final TrainyardClient master;
   private final SoakRequestLog requestLog = new SoakRequestLog();
-  private final ClusterStreamListener streamListener;
+  private final ClusterStreamListener listener;
   private final ResourceHistory resourceHistory;
 
   /**
@@ -62,15 +63,15 @@ final class SoakExecution implements AutoCloseable {
       Plan plan,
       SoakCluster cluster,
       ProcessSignals signals,
-      TerminalOutput commandOutput,
+      TerminalOutput terminal,
       LongSupplier nanos,
       Clock clock) {
     this.plan = plan;
     this.cluster = cluster;
     this.signals = signals;
-    this.commandOutput = commandOutput;
+    this.terminal = terminal;
     this.nanos = nanos;
-    this.streamListener = new ClusterStreamListener(clock);
+    this.listener = new ClusterStreamListener(clock);
     AtomicInteger number = new AtomicInteger();
     this.schedule =
         Executors.newScheduledThreadPool(
@@ -97,16 +98,16 @@ final class SoakExecution implements AutoCloseable {
             signals,
             recoveryTimer,
             schedule,
-            commandOutput,
+            terminal,
             nanos);
     RandomRunRequests runRequests =
-        new RandomRunRequests(client.runs(), requestLog, plan.seed() + 2);
+        new RandomRunRequests(client.runs(), requestLog, new SplittableRandom(plan.seed() + 2));
     OldRunRemover remover =
         new OldRunRemover(
             new MasterRequests(master, recoveryTimer), requestLog, plan.minRunAge(), nanos);
-    EventStream stream = client.stream(null, streamListener);
+    EventStream stream = client.stream(null, listener);
     try {
-      if (!FutureWait.completesWithin(streamListener.connected(), CONNECT_TIMEOUT)) {
+      if (!FutureWait.completesWithin(listener.connected(), CONNECT_TIMEOUT)) {
         throw new TrainyardException(ErrorCode.NOT_READY, "The live stream cannot be opened.");
       }
       runLoadAndFaults(
@@ -116,13 +117,7 @@ final class SoakExecution implements AutoCloseable {
           remover);
       SoakFinalChecks checks =
           new SoakFinalChecks(
-              master,
-              recoveryTimer,
-              poller,
-              requestLog,
-              runRequests,
-              streamListener,
-              commandOutput);
+              master, recoveryTimer, poller, requestLog, runRequests, listener, terminal);
       checks.run(plan.ending(), remover.stop());
       return report(dataset, faults, checks);
     } finally {
@@ -131,14 +126,14 @@ final class SoakExecution implements AutoCloseable {
   }
 
   private String dataset() {
-    commandOutput.notice("Storing MNIST ...");
+    terminal.notice("Storing MNIST ...");
     try {
       return client.datasets().storeMnist().name();
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.MNIST_UNAVAILABLE) {
         throw e;
       }
-      commandOutput.notice("MNIST is not available; the soak uses SYNTHETIC digits instead.");
+      terminal.notice("MNIST is not available; the soak uses SYNTHETIC digits instead.");
       return client.datasets().storeSyntheticDigits().name();
     }
   }
@@ -150,7 +145,8 @@ final class SoakExecution implements AutoCloseable {
       FaultInjector faults,
       OldRunRemover remover)
       throws InterruptedException {
-    ShortVisits visits = new ShortVisits(client, requestLog, schedule, plan.seed() + 3);
+    ShortVisits visits =
+        new ShortVisits(client, requestLog, schedule, new SplittableRandom(plan.seed() + 3));
     List<ScheduledFuture<?>> work =
         List.of(
             repeat(Duration.ZERO, SUBMIT_INTERVAL, loadGenerator::submitIfRoom),
@@ -170,14 +166,8 @@ final class SoakExecution implements AutoCloseable {
 
   /** Waits for the last tasks; a submission takes at most half a minute. */
   private void awaitEndOfWork(List<ScheduledFuture<?>> work) throws InterruptedException {
-    CompletableFuture<Boolean> quiet =
-        poller.pollUntilPresent(
-            () ->
-                work.stream().allMatch(ScheduledFuture::isDone)
-                    ? Optional.of(true)
-                    : Optional.empty(),
-            Duration.ofMillis(500));
-    if (!FutureWait.completesWithin(quiet, WORK_END_TIMEOUT)) {
+    BooleanSupplier quiet = () -> work.stream().allMatch(ScheduledFuture::isDone);
+    if (!poller.becomesTrue(quiet, Duration.ofMillis(500), WORK_END_TIMEOUT)) {
       throw new IllegalStateException("the tasks of the soak do not end");
     }
   }
@@ -212,7 +202,7 @@ final class SoakExecution implements AutoCloseable {
         requestLog.refused(),
         requestLog.requests(),
         checks.tally(),
-        streamListener.counts(),
+        listener.counts(),
         checks.missedPoints(),
         checks.auditReport(),
         resourceHistory.processes(),

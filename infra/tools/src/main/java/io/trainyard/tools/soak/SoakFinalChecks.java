@@ -1,7 +1,6 @@
 package io.trainyard.tools.soak;
 
 import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.AuditReport;
@@ -14,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +34,8 @@ final class SoakFinalChecks {
   private final Poller poller;
   private final SoakRequestLog requestLog;
   private final RandomRunRequests runRequests;
-  private final ClusterStreamListener streamListener;
-  private final TerminalOutput commandOutput;
+  private final ClusterStreamListener listener;
+  private final TerminalOutput terminal;
   private final List<String> violations = new ArrayList<>();
   // The polling thread uses these fields, too.
   private final Map<String, RunView> runs = new ConcurrentSkipListMap<>();
@@ -52,15 +49,15 @@ final class SoakFinalChecks {
       Poller poller,
       SoakRequestLog requestLog,
       RandomRunRequests runRequests,
-      ClusterStreamListener streamListener,
-      TerminalOutput commandOutput) {
+      ClusterStreamListener listener,
+      TerminalOutput terminal) {
     this.master = master;
     this.recoveryTimer = recoveryTimer;
     this.poller = poller;
     this.requestLog = requestLog;
     this.runRequests = runRequests;
-    this.streamListener = streamListener;
-    this.commandOutput = commandOutput;
+    this.listener = listener;
+    this.terminal = terminal;
   }
 
   /**
@@ -76,15 +73,14 @@ final class SoakFinalChecks {
           runs.put(id, run.view());
           deletedHistories.put(id, run.history());
         });
-    commandOutput.notice("No more faults. Waiting until all services are up ...");
+    terminal.notice("No more faults. Waiting until all services are up ...");
     if (!becomesTrue(recoveryTimer::isUp, RECOVERY_TIMEOUT)) {
       violations.add(
           "The cluster was not healthy "
               + RECOVERY_TIMEOUT.toMinutes()
               + " minutes after the last fault.");
     }
-    commandOutput.notice(
-        "Waiting for the end of all runs (" + requestLog.accepted().size() + ") ...");
+    terminal.notice("Waiting for the end of all runs (" + requestLog.accepted().size() + ") ...");
     if (!becomesTrue(() -> runRequests.resumeAll() && allEnded(), limit)) {
       requestLog.accepted().forEach(this::reportUnfinished);
     }
@@ -147,16 +143,16 @@ final class SoakFinalChecks {
               : "I6: the live stream lacked %d metrics; it announced no gap for %d of them."
                   .formatted(last.points(), last.unexplained()));
     }
-    if (streamListener.counts().doubled() > 0) {
+    if (listener.counts().doubled() > 0) {
       violations.add(
-          "I6: events that arrived twice without a reset: " + streamListener.counts().doubled());
+          "I6: events that arrived twice without a reset: " + listener.counts().doubled());
     }
   }
 
   private boolean allReceived() {
     try {
       ReceivedMetricPoints.MissedPoints now =
-          streamListener.missedPoints(runs.keySet().stream().map(this::history).toList());
+          listener.missedPoints(runs.keySet().stream().map(this::history).toList());
       missedPoints = now;
       return now.unexplained() == 0;
     } catch (TrainyardException e) {
@@ -171,7 +167,7 @@ final class SoakFinalChecks {
   }
 
   private void runAudit() throws InterruptedException {
-    commandOutput.notice("Running the audit ...");
+    terminal.notice("Running the audit ...");
     boolean done = becomesTrue(this::isAudited, AUDIT_TIMEOUT);
     AuditReport report = audit;
     if (!done || report == null) {
@@ -192,20 +188,14 @@ final class SoakFinalChecks {
       audit = master.cluster().audit(WAITING_MINUTES);
       return true;
     } catch (TrainyardException e) {
-      commandOutput.notice("The audit could not run yet: " + e.problem().detail());
+      terminal.notice("The audit could not run yet: " + e.problem().detail());
       return false;
     }
   }
 
-  /** Polls the condition; false if it does not become true within the limit. */
   private boolean becomesTrue(BooleanSupplier condition, Duration limit)
       throws InterruptedException {
-    CompletableFuture<Boolean> seen =
-        poller.pollUntilPresent(
-            () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), POLL_INTERVAL);
-    boolean done = FutureWait.completesWithin(seen, limit);
-    seen.cancel(false);
-    return done;
+    return poller.becomesTrue(condition, POLL_INTERVAL, limit);
   }
 
   List<String> violations() {

@@ -20,7 +20,7 @@ import javafx.stage.Stage;
  * Measures the frame times of this program's chart and of two others while points arrive. Do not
  * use it on the JavaFX thread.
  */
-final class ChartBench {
+record ChartBench(int seconds) {
   private static final int SERIES = 5;
   private static final int POINTS_PER_SECOND = 100;
   private static final int OWN_POINTS = 1_000_000;
@@ -28,12 +28,6 @@ final class ChartBench {
   private static final int WARM_UP_SECONDS = 3;
   private static final double WIDTH = 1_000;
   private static final double HEIGHT = 600;
-
-  private final int seconds;
-
-  ChartBench(int seconds) {
-    this.seconds = seconds;
-  }
 
   ProcessOutput run() throws Exception {
     Frames own = measure(MeasuredChart::trainyard, OWN_POINTS);

@@ -89,7 +89,10 @@ record MeasuredChart(Parent node, boolean threadSafe, PointListener points, Runn
   /** JFreeChart as its examples use it, with an event for each point. */
   static MeasuredChart jFreeChart(SampleLossCurves curves) {
     XYSeriesCollection data = new XYSeriesCollection();
-    ChartViewer chart = new ChartViewer(ChartFactory.createXYLineChart(null, null, null, data));
+    ChartViewer chart =
+        new ChartViewer(
+            ChartFactory.createXYLineChart(
+                /* title= */ null, /* xAxisLabel= */ null, /* yAxisLabel= */ null, data));
     for (int curve = 0; curve < curves.series(); curve++) {
       XYSeries series = new XYSeries(curve, false);
       for (long i = 1; i <= curves.points(); i++) {

@@ -40,7 +40,7 @@ import javafx.stage.Stage;
  * every frame, sorts or filters every second, and runs change meanwhile. Do not use it on the
  * JavaFX thread.
  */
-final class RunsTableBench {
+record RunsTableBench(int seconds) {
   private static final int RUNS = 5_000;
   private static final int POINTS = 200;
   private static final int ROWS_PER_FRAME = 7;
@@ -50,12 +50,6 @@ final class RunsTableBench {
   private static final int WARM_UP_SECONDS = 6;
 
   private static final String[] FILTERS = {"", "m", "mn", "mnist", "cnn", "batch-1"};
-
-  private final int seconds;
-
-  RunsTableBench(int seconds) {
-    this.seconds = seconds;
-  }
 
   RunsTable run() throws Exception {
     Path settings = settings();

@@ -143,17 +143,10 @@ public final class Nd4jArrayCodec {
     return new long[] {RANK, 1, length, 1, 1, FLOAT_FLAGS, 1, 'c'};
   }
 
-  /**
-   * Checks that all numbers are finite.
-   *
-   * @throws InvalidArchiveException if one is not
-   */
+  /** Throws if a number is NaN or infinite. */
   public static void checkFinite(String entry, FloatArray values) throws InvalidArchiveException {
-    float[] numbers = new float[BLOCK];
-    for (int first = 0; first < values.length(); first += BLOCK) {
-      int length = Math.min(BLOCK, values.length() - first);
-      values.get(first, numbers, length);
-      checkFinite(entry, numbers, length);
+    if (!values.isFinite()) {
+      throw notFinite(entry);
     }
   }
 
@@ -161,8 +154,12 @@ public final class Nd4jArrayCodec {
       throws InvalidArchiveException {
     for (int i = 0; i < length; i++) {
       if (!Float.isFinite(values[i])) {
-        throw new InvalidArchiveException("has a NaN or infinite number in " + entry);
+        throw notFinite(entry);
       }
     }
+  }
+
+  private static InvalidArchiveException notFinite(String entry) {
+    return new InvalidArchiveException("has a NaN or infinite number in " + entry);
   }
 }

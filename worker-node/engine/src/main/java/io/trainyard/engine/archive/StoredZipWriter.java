@@ -2,6 +2,7 @@ package io.trainyard.engine.archive;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.attribute.FileTime;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
@@ -40,6 +41,14 @@ public final class StoredZipWriter {
     zip.putNextEntry(entry);
     content.writeTo(zip);
     zip.closeEntry();
+  }
+
+  public void add(String name, byte[] content) throws IOException {
+    add(name, out -> out.write(content));
+  }
+
+  public void add(String name, String text) throws IOException {
+    add(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
   public void comment(String text) {

@@ -5,7 +5,6 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Position;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +29,13 @@ public final class Assessor {
   private Assessor() {}
 
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
-  public static Optional<Result> assess(FinishedTraining training, ValidationCurve curve)
-      throws IOException {
-    return assess(training, curve, DataChanges.NONE);
-  }
-
-  /** The same for a later version of a dataset. */
   public static Optional<Result> assess(
       FinishedTraining training, ValidationCurve curve, DataChanges changes) throws IOException {
     ItemAnswerer networks = new ItemAnswerer(training);
     Judge judge = training.judge();
     List<JudgedAnswer> heldOut =
         training.heldOut().stream()
-            .map(
-                held ->
-                    judge.judge(
-                        new Position(held.split(), held.index()), held.label(), held.answer()))
+            .map(held -> judge.judge(held.position(), held.label(), held.answer()))
             .toList();
     Optional<Evidence> evidence =
         Evidence.of(training, heldOut, AveragingGain.of(training, networks, heldOut));

@@ -79,7 +79,7 @@ record CautiousEstimate(
     List<JudgedAnswer> judged = new ArrayList<>();
     for (HeldOutAnswer one : first) {
       double[] label =
-          changes.firstLabels().getOrDefault(positions.applyAsInt(place(one)), one.label());
+          changes.firstLabels().getOrDefault(positions.applyAsInt(one.position()), one.label());
       judged.add(label.length == 0 ? mistake(first, judged.size(), label) : judge(one, label));
     }
     return judged;
@@ -120,7 +120,7 @@ record CautiousEstimate(
   }
 
   private boolean isAdded(HeldOutAnswer one, DataChanges changes) {
-    return changes.added().contains(positions.applyAsInt(place(one)));
+    return changes.added().contains(positions.applyAsInt(one.position()));
   }
 
   private double[] errors(List<HeldOutAnswer> some) {
@@ -132,10 +132,6 @@ record CautiousEstimate(
   }
 
   private JudgedAnswer judge(HeldOutAnswer one, double[] label) {
-    return judge.judge(place(one), label, one.answer());
-  }
-
-  private static Position place(HeldOutAnswer one) {
-    return new Position(one.split(), one.index());
+    return judge.judge(one.position(), label, one.answer());
   }
 }

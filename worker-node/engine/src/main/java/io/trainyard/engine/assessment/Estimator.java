@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  */
 record Estimator(Function<Position, Integer> groupOf, Judge judge) {
   /**
-   * The variance inflation of cross-validation (see Nadeau and Bengio): each fold's network learned
-   * the items of the others, so the answers count as so many times fewer items.
+   * The variance inflation of cross-validation (Nadeau and Bengio, 2003): each fold's network
+   * learned the items of the others, so the answers count as so many times fewer items.
    */
   static final double FOLD_DEPENDENCE = 1.5;
 

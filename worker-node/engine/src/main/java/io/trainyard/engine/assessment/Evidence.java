@@ -64,9 +64,7 @@ record Evidence(
   /** The answers as the networks gave them. */
   List<HeldOutAnswer> heldOut(FinishedTraining training) {
     Set<Position> judged = answers.stream().map(JudgedAnswer::position).collect(Collectors.toSet());
-    return training.heldOut().stream()
-        .filter(held -> judged.contains(new Position(held.split(), held.index())))
-        .toList();
+    return training.heldOut().stream().filter(held -> judged.contains(held.position())).toList();
   }
 
   /** What can be promised after these changes to the dataset. */

@@ -30,6 +30,26 @@ final class Findings {
   /** A model that leaves less of the error of guessing is good enough to need no general advice. */
   private static final double GOOD = 0.1;
 
+  /**
+   * Shares of the error of guessing that must be left for an encoder, or more data, to be advised.
+   */
+  private static final double WEAK = 1.5 * GOOD;
+
+  private static final double POOR = 2.5 * GOOD;
+  private static final double HALF_GUESSING = 0.5;
+
+  /** Values of {@link #gap}. */
+  private static final double SMALL_GAP = 0.15;
+
+  private static final double HARMFUL_GAP = 0.2;
+  private static final double HUGE_GAP = 0.5;
+
+  /** Shares of the held-out error: left on learned items, and saved by twice the data. */
+  private static final double MEMORISED = 0.7;
+
+  private static final double WORTHWHILE_SAVING = 0.08;
+
+  private static final double ADVISED_DROPOUT = 0.3;
   private static final double HIGH_RATE = 0.05;
   private static final int FEWEST_ITERATIONS = 50;
 
@@ -103,7 +123,7 @@ final class Findings {
   }
 
   private Optional<Finding> pretrained() {
-    if (errorLeft() < 1.5 * GOOD) {
+    if (errorLeft() < WEAK) {
       return Optional.empty();
     }
     TrainingJob job = training.job();
@@ -132,7 +152,8 @@ final class Findings {
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
     int more = Math.min(Math.max(10, epochs), Hyperparameters.MOST_EPOCHS - epochs);
-    boolean knowsItsItems = !hasHardlyBegun() && learnedError.value() < 0.7 * heldOutError.value();
+    boolean knowsItsItems =
+        !hasHardlyBegun() && learnedError.value() < MEMORISED * heldOutError.value();
     if (more < 1 || errorLeft() < GOOD || knowsItsItems) {
       return Optional.empty();
     }
@@ -155,7 +176,7 @@ final class Findings {
 
   /** The mean of such folds is far better than one of them, which would look like memorising. */
   private boolean hasHardlyBegun() {
-    return iterations() < FEWEST_ITERATIONS && errorLeft() > 0.5;
+    return iterations() < FEWEST_ITERATIONS && errorLeft() > HALF_GUESSING;
   }
 
   private long iterations() {
@@ -168,7 +189,7 @@ final class Findings {
    */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
-    return hasHardlyBegun() || gap() < (pastBest ? 0.2 : 0.5)
+    return hasHardlyBegun() || gap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
         ? Optional.empty()
         : judge.overfitting(
             againstMemorising(pastBest), learnedError.value(), heldOutError.value());
@@ -182,17 +203,16 @@ final class Findings {
     if (learnedPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
       settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
     }
-    if (setting(HyperparameterCatalog.DROPOUT) < 0.3) {
-      settings.put(HyperparameterCatalog.DROPOUT.key(), 0.3);
+    if (setting(HyperparameterCatalog.DROPOUT) < ADVISED_DROPOUT) {
+      settings.put(HyperparameterCatalog.DROPOUT.key(), ADVISED_DROPOUT);
     }
     return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
   }
 
   /** Only a model that is better on its training items can learn from more of them. */
   private Optional<Finding> moreData() throws IOException {
-    double saved =
-        errorLeft() < 2.5 * GOOD || gap() < 0.15 ? 0 : LearningCurve.savedError(training);
-    return saved < 0.08
+    double saved = errorLeft() < POOR || gap() < SMALL_GAP ? 0 : LearningCurve.savedError(training);
+    return saved < WORTHWHILE_SAVING
         ? Optional.empty()
         : Optional.of(
             FindingCode.MORE_DATA_WOULD_HELP.with(

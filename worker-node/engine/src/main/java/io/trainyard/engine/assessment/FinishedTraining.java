@@ -1,6 +1,5 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
@@ -42,13 +41,8 @@ public record FinishedTraining(
     return model.networks().size() > 1;
   }
 
-  /** The splits that the model has learned. */
-  List<Split> learnedSplits() {
-    return job.learnedSplits();
-  }
-
   long learnedItems() {
-    return learnedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
+    return job.learnedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
   boolean isConfirmed(Position position) {

@@ -15,12 +15,12 @@ public final class ImprovementWords {
             Improvement.UNKNOWN,
             sinceRunId,
             sharedItems,
-            null,
-            null,
-            null,
-            null,
-            0,
-            0,
+            /* before= */ null,
+            /* after= */ null,
+            /* low= */ null,
+            /* high= */ null,
+            /* fixed= */ 0,
+            /* broken= */ 0,
             List.of(caveat),
             ""));
   }

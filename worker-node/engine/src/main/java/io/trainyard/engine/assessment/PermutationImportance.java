@@ -20,7 +20,10 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Measures the importance of a table's columns by shuffling each among held-out rows. */
+/**
+ * Measures the importance of a table's columns by shuffling each among held-out rows (Breiman,
+ * 2001).
+ */
 final class PermutationImportance {
 
   private static final int FEWEST_ROWS = 10;
@@ -40,8 +43,7 @@ final class PermutationImportance {
   private PermutationImportance(
       FinishedTraining training, ItemAnswerer answers, List<HeldOutAnswer> sample, int rounds)
       throws IOException {
-    List<Position> positions =
-        sample.stream().map(held -> new Position(held.split(), held.index())).toList();
+    List<Position> positions = sample.stream().map(HeldOutAnswer::position).toList();
     this.training = training;
     this.answers = answers;
     this.rows = positions.stream().map(new ItemScan(training).at(positions)::get).toList();

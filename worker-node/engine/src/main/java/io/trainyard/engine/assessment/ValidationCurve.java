@@ -13,6 +13,14 @@ import java.util.stream.IntStream;
  */
 public final class ValidationCurve {
 
+  /** Shares of the loss that the recent epochs save. */
+  private static final double LEAST_GAIN = 0.005;
+
+  private static final double LARGE_GAIN = 0.1;
+
+  /** The last loss over the lowest. */
+  private static final double RISEN = 1.3;
+
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
 
   public void add(int epoch, double loss) {
@@ -45,9 +53,9 @@ public final class ValidationCurve {
     double perEpoch =
         (losses.firstEntry().getValue() - losses.lastEntry().getValue())
             / Math.max(1, last - losses.firstKey());
-    boolean steady =
-        gained > 0.005 * before && gained >= 0.5 * perEpoch * recentEpochs() && isFalling();
-    return gained > 0.1 * before || steady ? gained / before : 0;
+    boolean keepsHalfItsPace = gained >= 0.5 * perEpoch * recentEpochs();
+    boolean steady = gained > LEAST_GAIN * before && keepsHalfItsPace && isFalling();
+    return gained > LARGE_GAIN * before || steady ? gained / before : 0;
   }
 
   /** Noise also sets a record now and then, but does not do so in every epoch. */
@@ -59,6 +67,6 @@ public final class ValidationCurve {
   /** Whether the last loss is far above the lowest. */
   boolean hasRisen() {
     return !losses.isEmpty()
-        && losses.lastEntry().getValue() > 1.3 * Collections.min(losses.values());
+        && losses.lastEntry().getValue() > RISEN * Collections.min(losses.values());
   }
 }

@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Gives a trained model calibrated probabilities or the range of a number, and a test for
- * unfamiliar items. The same training gives the same result.
+ * Gives a trained model calibrated probabilities or the prediction interval of a number, and a test
+ * for unfamiliar (out-of-distribution) items. The same training gives the same result.
  */
 public final class ModelCalibrator {
 
@@ -28,7 +28,7 @@ public final class ModelCalibrator {
   private ModelCalibrator() {}
 
   /**
-   * Returns the same networks with their safeguards.
+   * Returns the same networks with their calibration and that test.
    *
    * @param heldOut as the networks gave them
    * @param step is called after each piece of work, and may throw to end it

@@ -12,7 +12,6 @@ import io.trainyard.engine.train.TrainingSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -58,8 +57,7 @@ public final class CheckpointFile {
     if (folds != null) {
       add(zip, ANSWERS, digest, out -> Nd4jArrayCodec.write(folds.answers(), out));
     }
-    byte[] hash = HexFormat.of().formatHex(digest.digest()).getBytes(StandardCharsets.US_ASCII);
-    zip.add(HASH, out -> out.write(hash));
+    zip.add(HASH, HexFormat.of().formatHex(digest.digest()));
     zip.finish();
   }
 
@@ -71,7 +69,7 @@ public final class CheckpointFile {
    * @throws InvalidCheckpointException if it is not a valid, complete checkpoint
    */
   public static TrainingCheckpoint read(InputStream from, long size) throws IOException {
-    return new CheckpointReader(from, size).read();
+    return CheckpointReader.read(from, size, CheckpointReader::whole);
   }
 
   /**
@@ -80,7 +78,7 @@ public final class CheckpointFile {
    * @return the provenance that the file states
    */
   public static ModelProvenance check(InputStream from, long size) throws IOException {
-    return new CheckpointReader(from, size).check();
+    return CheckpointReader.read(from, size, CheckpointReader::checked);
   }
 
   /**
@@ -88,7 +86,7 @@ public final class CheckpointFile {
    * the file's SHA-256, so the caller must have verified the bytes.
    */
   public static TrainedModel readForPrediction(InputStream from, long size) throws IOException {
-    return new CheckpointReader(from, size).readForPrediction();
+    return CheckpointReader.read(from, size, CheckpointReader::readForPrediction);
   }
 
   static MessageDigest sha256() {

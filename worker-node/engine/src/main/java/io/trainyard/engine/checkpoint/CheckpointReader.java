@@ -38,63 +38,52 @@ final class CheckpointReader {
   private final long size;
   private final MessageDigest digest = CheckpointFile.sha256();
 
-  CheckpointReader(InputStream from, long size) {
+  private CheckpointReader(InputStream from, long size) {
     this.zip = new ZipInputStream(from);
     this.size = size;
   }
 
-  TrainingCheckpoint read() throws IOException {
-    return withTypedErrors(
-        () -> {
-          CheckpointHeader head = head();
-          int parameters = parameters(head);
-          FloatArray coefficients = array(CheckpointFile.PARAMETERS, parameters);
-          FloatArray updater = array(CheckpointFile.UPDATER, moments(head));
-          FloatArray best = head.hasBest() ? array(CheckpointFile.BEST, parameters) : null;
-          TrainingSnapshot.Folds folds =
-              head.folds() == null
-                  ? null
-                  : new TrainingSnapshot.Folds(
-                      head.folds(), array(CheckpointFile.ANSWERS, answers(head)));
-          checkHash();
-          return checkpoint(head, coefficients, updater, best, folds);
-        });
+  TrainingCheckpoint whole() throws IOException {
+    CheckpointHeader head = head();
+    int parameters = parameters(head);
+    FloatArray coefficients = array(CheckpointFile.PARAMETERS, parameters);
+    FloatArray updater = array(CheckpointFile.UPDATER, moments(head));
+    FloatArray best = head.hasBest() ? array(CheckpointFile.BEST, parameters) : null;
+    TrainingSnapshot.Folds folds =
+        head.folds() == null
+            ? null
+            : new TrainingSnapshot.Folds(
+                head.folds(), array(CheckpointFile.ANSWERS, answers(head)));
+    checkHash();
+    return checkpoint(head, coefficients, updater, best, folds);
   }
 
-  ModelProvenance check() throws IOException {
-    return withTypedErrors(
-        () -> {
-          CheckpointHeader head = head();
-          int parameters = parameters(head);
-          check(CheckpointFile.PARAMETERS, parameters);
-          check(CheckpointFile.UPDATER, moments(head));
-          if (head.hasBest()) {
-            check(CheckpointFile.BEST, parameters);
-          }
-          if (head.folds() != null) {
-            check(CheckpointFile.ANSWERS, answers(head));
-          }
-          checkHash();
-          return head.provenance();
-        });
+  ModelProvenance checked() throws IOException {
+    CheckpointHeader head = head();
+    int parameters = parameters(head);
+    check(CheckpointFile.PARAMETERS, parameters);
+    check(CheckpointFile.UPDATER, moments(head));
+    if (head.hasBest()) {
+      check(CheckpointFile.BEST, parameters);
+    }
+    if (head.folds() != null) {
+      check(CheckpointFile.ANSWERS, answers(head));
+    }
+    checkHash();
+    return head.provenance();
   }
 
   TrainedModel readForPrediction() throws IOException {
-    return withTypedErrors(
-        () -> {
-          CheckpointHeader head = head();
-          int parameters = parameters(head);
-          if (head.provenance().networkCount() > 1) {
-            return foldsForPrediction(head.provenance(), parameters);
-          }
-          return TrainedModel.forPrediction(
-              head.provenance(),
-              into ->
-                  Nd4jArrayCodec.readInto(
-                      into,
-                      CheckpointFile.PARAMETERS,
-                      begin(CheckpointFile.PARAMETERS, parameters)));
-        });
+    CheckpointHeader head = head();
+    int parameters = parameters(head);
+    if (head.provenance().networkCount() > 1) {
+      return foldsForPrediction(head.provenance(), parameters);
+    }
+    return TrainedModel.forPrediction(
+        head.provenance(),
+        into ->
+            Nd4jArrayCodec.readInto(
+                into, CheckpointFile.PARAMETERS, begin(CheckpointFile.PARAMETERS, parameters)));
   }
 
   private TrainedModel foldsForPrediction(ModelProvenance provenance, int parameters)
@@ -113,14 +102,14 @@ final class CheckpointReader {
   }
 
   @FunctionalInterface
-  private interface Reading<T> {
-    T read() throws IOException;
+  interface Reading<T> {
+    T read(CheckpointReader reader) throws IOException;
   }
 
   /** Turns every exception about the file's content into an {@link InvalidCheckpointException}. */
-  private static <T> T withTypedErrors(Reading<T> reading) throws IOException {
+  static <T> T read(InputStream from, long size, Reading<T> reading) throws IOException {
     try {
-      return reading.read();
+      return reading.read(new CheckpointReader(from, size));
     } catch (InvalidArchiveException e) {
       throw new InvalidCheckpointException(e.fault(), e);
     } catch (ZipException e) {

@@ -1,6 +1,5 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
@@ -11,31 +10,28 @@ record BandStatistics(OnnxGraph graph) {
   /** Each statistic gets about a mean of 0 and a deviation of 1 in everyday sounds. */
   String of(String bands) {
     String mean = overTime(bands);
-    String centred = apply("Sub", bands, mean);
-    String deviation = apply("Sqrt", overTime(apply("Mul", centred, centred)));
+    String centred = graph.apply("Sub", bands, mean);
+    String deviation = graph.apply("Sqrt", overTime(graph.apply("Mul", centred, centred)));
     String change =
         overTime(
-            apply("Abs", apply("Sub", frames(bands, 1, Integer.MAX_VALUE), frames(bands, 0, -1))));
+            graph.apply(
+                "Abs",
+                graph.apply(
+                    "Sub",
+                    graph.slice(bands, 2, 1, Integer.MAX_VALUE),
+                    graph.slice(bands, 2, 0, -1))));
     List<String> parts =
         List.of(
             scaled(mean, 0.2, 0.4), scaled(deviation, 0.25, 0.15), scaled(change, 0.085, 0.035));
-    return apply("Flatten", graph.add("Concat", parts, OnnxAttribute.of("axis", 1)));
+    return graph.apply("Flatten", graph.concat(1, parts));
   }
 
   private String overTime(String bands) {
-    return apply("ReduceMean", bands, graph.integers(2));
-  }
-
-  private String frames(String bands, long from, long to) {
-    return apply("Slice", bands, graph.integers(from), graph.integers(to), graph.integers(2));
+    return graph.apply("ReduceMean", bands, graph.integers(2));
   }
 
   private String scaled(String values, double mean, double deviation) {
-    String centred = apply("Sub", values, graph.floats(List.of(), (float) mean));
-    return apply("Div", centred, graph.floats(List.of(), (float) deviation));
-  }
-
-  private String apply(String operator, String... inputs) {
-    return graph.add(operator, List.of(inputs));
+    String centred = graph.apply("Sub", values, graph.number(mean));
+    return graph.apply("Div", centred, graph.number(deviation));
   }
 }

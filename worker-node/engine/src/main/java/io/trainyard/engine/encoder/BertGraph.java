@@ -3,12 +3,13 @@ package io.trainyard.engine.encoder;
 import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.encoder.EncoderArchitecture.TokenGraph;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
-import java.util.List;
 
-/** The transformer of the MiniLM encoders. Its embedding has the direction of the mean token. */
+/**
+ * The transformer of the MiniLM encoders (Wang et al., 2020). Its embedding has the direction of
+ * the mean token.
+ */
 final class BertGraph {
   private static final TokenGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
   static final ForTexts MINILM = new ForTexts(6, 256, GRAPH);
@@ -39,37 +40,33 @@ final class BertGraph {
 
   /** Takes a row of token ids for each text, and gives the sum of its tokens' last states. */
   String add(String ids) {
-    String shape = layers.apply("Shape", ids);
+    String shape = graph.apply("Shape", ids);
     String present =
-        graph.add(
-            "Cast",
-            List.of(layers.apply("Greater", ids, graph.integers(PADDING))),
-            OnnxAttribute.of("to", TensorType.FLOAT.number()));
+        graph.cast(graph.apply("Greater", ids, graph.integers(PADDING)), TensorType.FLOAT);
     String penalty =
-        layers.apply("Mul", layers.apply("Sub", present, layers.number(1)), layers.number(IGNORED));
-    String bias = layers.reshape(penalty, 0, 1, 1, -1);
-    String inHeads = layers.concat(0, shape, graph.integers(HEADS, width / HEADS));
+        graph.apply("Mul", graph.apply("Sub", present, graph.number(1)), graph.number(IGNORED));
+    String bias = graph.reshape(penalty, 0, 1, 1, -1);
+    String inHeads = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
     String state = firstState(ids, shape);
     for (int layer = 0; weights.has("encoder.layer." + layer + ".output.dense.bias"); layer++) {
       state = block("encoder.layer." + layer, new Tokens(state, inHeads), bias);
     }
-    String texts = layers.apply("Reshape", state, layers.concat(0, shape, graph.integers(width)));
+    String texts = graph.apply("Reshape", state, graph.concat(0, shape, graph.integers(width)));
     // Not ReduceSum, whose order of additions depends on the number of texts.
-    return layers.reshape(
-        layers.apply("MatMul", layers.reshape(present, 0, 1, -1), texts), -1, width);
+    return graph.reshape(graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts), -1, width);
   }
 
   private String firstState(String ids, String shape) {
-    String words = layers.apply("Gather", weights.tensor(WORDS), ids);
-    String type = layers.slice(weights.tensor("embeddings.token_type_embeddings.weight"), 0, 0, 1);
+    String words = graph.apply("Gather", weights.tensor(WORDS), ids);
+    String type = graph.slice(weights.tensor("embeddings.token_type_embeddings.weight"), 0, 0, 1);
     String positions =
-        layers.apply(
+        graph.apply(
             "Slice",
             weights.tensor("embeddings.position_embeddings.weight"),
             graph.integers(0),
-            layers.slice(shape, 0, 1, 2));
-    String sum = layers.apply("Add", layers.apply("Add", words, type), positions);
-    return layers.layerNorm("embeddings.LayerNorm", layers.reshape(sum, -1, width), EPSILON);
+            graph.slice(shape, 0, 1, 2));
+    String sum = graph.apply("Add", graph.apply("Add", words, type), positions);
+    return layers.layerNorm("embeddings.LayerNorm", graph.reshape(sum, -1, width), EPSILON);
   }
 
   private String block(String layer, Tokens tokens, String bias) {
@@ -80,7 +77,7 @@ final class BertGraph {
   }
 
   private String output(String layer, String input, String state) {
-    String sum = layers.apply("Add", layers.linear(layer + ".dense", input), state);
+    String sum = graph.apply("Add", layers.linear(layer + ".dense", input), state);
     return layers.layerNorm(layer + ".LayerNorm", sum, EPSILON);
   }
 }

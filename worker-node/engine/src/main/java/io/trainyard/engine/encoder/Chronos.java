@@ -7,10 +7,7 @@ import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.nio.FloatBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Chronos-2 in ONNX Runtime. Thread-safe. */
 public final class Chronos implements SeriesModel {
@@ -39,17 +36,9 @@ public final class Chronos implements SeriesModel {
   @Override
   public List<double[]> forecast(List<ChronosTokens> groups) {
     double[][] forecasts = new double[groups.size()][];
-    List<List<Integer>> batches = new ArrayList<>();
-    IntStream.range(0, groups.size())
-        .boxed()
-        .collect(Collectors.groupingBy(group -> groups.get(group).shape()))
-        .forEach(
-            (shape, alike) -> {
-              int most = Math.max(1, TOKENS_IN_BATCH / (shape.get(0) * shape.get(1)));
-              for (int first = 0; first < alike.size(); first += most) {
-                batches.add(alike.subList(first, Math.min(alike.size(), first + most)));
-              }
-            });
+    List<List<Integer>> shapes = groups.stream().map(ChronosTokens::shape).toList();
+    List<List<Integer>> batches =
+        LengthBuckets.of(shapes, shape -> shape.get(0) * shape.get(1), TOKENS_IN_BATCH);
     ComputeThreads.shared().forEach(batches.size(), i -> run(batches.get(i), groups, forecasts));
     return List.of(forecasts);
   }

@@ -7,8 +7,9 @@ import io.trainyard.engine.graph.TensorType;
 import java.util.List;
 
 /**
- * The transformer of Chronos-2. Its state has the axes group, member of the group, time and width.
- * Tokens attend along the time and among the members, but never across groups.
+ * The transformer of Chronos-2 (Ansari et al., 2025). Its state has the axes group, member of the
+ * group, time and width. Tokens attend along the time and among the members, but never across
+ * groups.
  */
 final class ChronosGraph {
   static final ForSeries CHRONOS_2 =
@@ -42,52 +43,51 @@ final class ChronosGraph {
     this.layers = new EncoderLayers(weights);
     this.width = weights.shape("shared.weight").get(1);
     this.tokens = tokens;
-    this.shape = layers.slice(layers.apply("Shape", tokens), 0, 0, 3);
+    this.shape = graph.slice(graph.apply("Shape", tokens), 0, 0, 3);
     String angles = angles();
-    this.cosines = layers.apply("Cos", angles);
-    this.sines = layers.apply("Sin", angles);
+    this.cosines = graph.apply("Cos", angles);
+    this.sines = graph.apply("Sin", angles);
   }
 
   /** Returns a row for each group: the medians for all patches of its first member. */
   private String add() {
-    String hidden = layers.apply("Mul", flag(ChronosTokens.EMPTY), layers.number(IGNORED));
-    String alongTime = layers.reshape(hidden, 0, 0, 1, 1, -1);
-    String amongMembers = layers.reshape(layers.transpose(hidden, 0, 2, 1, 3), 0, 0, 1, 1, -1);
+    String hidden = graph.apply("Mul", flag(ChronosTokens.EMPTY), graph.number(IGNORED));
+    String alongTime = graph.reshape(hidden, 0, 0, 1, 1, -1);
+    String amongMembers = graph.reshape(graph.transpose(hidden, 0, 2, 1, 3), 0, 0, 1, 1, -1);
     String state = firstState();
     for (int i = 0; weights.has("encoder.block." + i + ".layer.0.layer_norm.weight"); i++) {
       String layer = "encoder.block." + i + ".layer.";
-      state = layers.apply("Add", state, attention(layer + 0, state, true, alongTime));
-      state = layers.apply("Add", state, attention(layer + 1, state, false, amongMembers));
+      state = graph.apply("Add", state, attention(layer + 0, state, true, alongTime));
+      state = graph.apply("Add", state, attention(layer + 1, state, false, amongMembers));
       String wide = linear(layer + "2.mlp.wi", norm(layer + "2.layer_norm", state));
-      state = layers.apply("Add", state, linear(layer + "2.mlp.wo", layers.apply("Relu", wide)));
+      state = graph.apply("Add", state, linear(layer + "2.mlp.wo", graph.apply("Relu", wide)));
     }
-    String first = layers.reshape(layers.slice(inGroups(state, width), 1, 0, 1), -1, width);
+    String first = graph.reshape(graph.slice(inGroups(state, width), 1, 0, 1), -1, width);
     String quantiles = patchBlock("output", norm("encoder.final_layer_norm", first));
     String medians =
-        layers.slice(
-            quantiles, 1, MEDIAN * ChronosTokens.PATCH, (MEDIAN + 1) * ChronosTokens.PATCH);
-    return layers.apply(
-        "Reshape", medians, layers.concat(0, layers.slice(shape, 0, 0, 1), graph.integers(-1)));
+        graph.slice(quantiles, 1, MEDIAN * ChronosTokens.PATCH, (MEDIAN + 1) * ChronosTokens.PATCH);
+    return graph.apply(
+        "Reshape", medians, graph.concat(0, graph.slice(shape, 0, 0, 1), graph.integers(-1)));
   }
 
   private String firstState() {
-    String patches = layers.slice(tokens, 3, 0, ChronosTokens.EMPTY);
-    String separates = layers.reshape(flag(ChronosTokens.SEPARATOR), -1, 1);
-    return layers.apply(
+    String patches = graph.slice(tokens, 3, 0, ChronosTokens.EMPTY);
+    String separates = graph.reshape(flag(ChronosTokens.SEPARATOR), -1, 1);
+    return graph.apply(
         "Where",
-        layers.apply("Greater", separates, layers.number(0)),
-        layers.slice(weights.tensor("shared.weight"), 0, 1, 2),
-        patchBlock("input", layers.reshape(patches, -1, ChronosTokens.EMPTY)));
+        graph.apply("Greater", separates, graph.number(0)),
+        graph.slice(weights.tensor("shared.weight"), 0, 1, 2),
+        patchBlock("input", graph.reshape(patches, -1, ChronosTokens.EMPTY)));
   }
 
   private String flag(int position) {
-    return layers.slice(tokens, 3, position, position + 1);
+    return graph.slice(tokens, 3, position, position + 1);
   }
 
   private String patchBlock(String side, String rows) {
     String block = side + "_patch_embedding.";
-    String hidden = layers.apply("Relu", layers.linear(block + "hidden_layer", rows));
-    return layers.apply(
+    String hidden = graph.apply("Relu", layers.linear(block + "hidden_layer", rows));
+    return graph.apply(
         "Add",
         layers.linear(block + "output_layer", hidden),
         layers.linear(block + "residual_layer", rows));
@@ -101,23 +101,23 @@ final class ChronosGraph {
     long[] order = inTime ? new long[] {0, 1, 3, 2, 4} : new long[] {0, 2, 3, 1, 4};
     long[] back = inTime ? order : new long[] {0, 3, 1, 2, 4};
     String queries = inHeads(linear(part + "q", rows), order, inTime);
-    String keys = layers.transpose(inHeads(linear(part + "k", rows), order, inTime), 0, 1, 2, 4, 3);
-    String scores = layers.apply("Add", layers.apply("MatMul", queries, keys), bias);
+    String keys = graph.transpose(inHeads(linear(part + "k", rows), order, inTime), 0, 1, 2, 4, 3);
+    String scores = graph.apply("Add", graph.apply("MatMul", queries, keys), bias);
     String values = inHeads(linear(part + "v", rows), order, false);
-    String mixed = layers.apply("MatMul", layers.apply("Softmax", scores), values);
-    return linear(part + "o", layers.reshape(layers.transpose(mixed, back), -1, width));
+    String mixed = graph.apply("MatMul", graph.apply("Softmax", scores), values);
+    return linear(part + "o", graph.reshape(graph.transpose(mixed, back), -1, width));
   }
 
   /** Positions are rotary: each number of a head's first half turns with one of its second. */
   private String inHeads(String rows, long[] order, boolean withPositions) {
-    String heads = layers.transpose(inGroups(rows, width / HEAD, HEAD), order);
+    String heads = graph.transpose(inGroups(rows, width / HEAD, HEAD), order);
     if (!withPositions) {
       return heads;
     }
-    String second = layers.apply("Neg", layers.slice(heads, 4, HEAD / 2, HEAD));
-    String upright = layers.concat(4, second, layers.slice(heads, 4, 0, HEAD / 2));
-    return layers.apply(
-        "Add", layers.apply("Mul", heads, cosines), layers.apply("Mul", upright, sines));
+    String second = graph.apply("Neg", graph.slice(heads, 4, HEAD / 2, HEAD));
+    String upright = graph.concat(4, second, graph.slice(heads, 4, 0, HEAD / 2));
+    return graph.apply(
+        "Add", graph.apply("Mul", heads, cosines), graph.apply("Mul", upright, sines));
   }
 
   /** For each time and each number of a head. */
@@ -126,18 +126,13 @@ final class ChronosGraph {
     for (int i = 0; i < HEAD; i++) {
       speeds[i] = (float) Math.pow(SLOWEST_TURN, -2.0 * (i % (HEAD / 2)) / HEAD);
     }
-    String times =
-        graph.add(
-            "Cast",
-            List.of(layers.reshape(layers.slice(shape, 0, 2, 3))),
-            OnnxAttribute.of("to", TensorType.FLOAT.number()));
-    String positions = layers.apply("Range", layers.number(0), times, layers.number(1));
-    return layers.apply(
-        "Mul", layers.reshape(positions, -1, 1), graph.floats(List.of(HEAD), speeds));
+    String times = graph.cast(graph.reshape(graph.slice(shape, 0, 2, 3)), TensorType.FLOAT);
+    String positions = graph.apply("Range", graph.number(0), times, graph.number(1));
+    return graph.apply("Mul", graph.reshape(positions, -1, 1), graph.floats(List.of(HEAD), speeds));
   }
 
   private String inGroups(String rows, long... last) {
-    return layers.apply("Reshape", rows, layers.concat(0, shape, graph.integers(last)));
+    return graph.apply("Reshape", rows, graph.concat(0, shape, graph.integers(last)));
   }
 
   private String linear(String layer, String rows) {
@@ -147,9 +142,9 @@ final class ChronosGraph {
 
   /** By the root of the mean square, in the order of operations that ONNX Runtime fuses. */
   private String norm(String layer, String rows) {
-    String squares = layers.apply("Pow", rows, layers.number(2));
-    String mean = layers.apply("ReduceMean", squares, graph.integers(-1));
-    String root = layers.apply("Sqrt", layers.apply("Add", mean, layers.number(EPSILON)));
-    return layers.apply("Mul", layers.apply("Div", rows, root), weights.tensor(layer + ".weight"));
+    String squares = graph.apply("Pow", rows, graph.number(2));
+    String mean = graph.apply("ReduceMean", squares, graph.integers(-1));
+    String root = graph.apply("Sqrt", graph.apply("Add", mean, graph.number(EPSILON)));
+    return graph.apply("Mul", graph.apply("Div", rows, root), weights.tensor(layer + ".weight"));
   }
 }

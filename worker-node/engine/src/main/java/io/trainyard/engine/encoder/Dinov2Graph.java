@@ -6,7 +6,10 @@ import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
-/** The vision transformer of DINOv2. Its embedding is the class token after the last layer norm. */
+/**
+ * The vision transformer of DINOv2 (Oquab et al., 2023). Its embedding is the class token after the
+ * last layer norm.
+ */
 final class Dinov2Graph {
   /** The side of the square of pixels that makes a token. */
   static final int PATCH = 14;
@@ -44,7 +47,7 @@ final class Dinov2Graph {
 
   /** Takes normalised pictures, channels first. */
   String add(String pictures) {
-    String state = layers.reshape(tokens(pictures), -1, width);
+    String state = graph.reshape(tokens(pictures), -1, width);
     for (int layer = 0; hasLayer(layer); layer++) {
       state = block("encoder.layer." + layer, state, !hasLayer(layer + 1));
     }
@@ -61,26 +64,26 @@ final class Dinov2Graph {
             "Conv",
             layers.withWeights("embeddings.patch_embeddings.projection", pictures),
             OnnxAttribute.of("strides", new long[] {PATCH, PATCH}));
-    String inRows = layers.transpose(layers.reshape(patches, -1, width, tokens - 1), 0, 2, 1);
+    String inRows = graph.transpose(graph.reshape(patches, -1, width, tokens - 1), 0, 2, 1);
     // A row of zeros in front, to which the class token is added together with its position.
-    String padded = layers.apply("Pad", inRows, graph.integers(0, 1, 0, 0, 0, 0));
-    String first = layers.slice(weights.tensor(POSITIONS), 1, 0, 1);
-    String classToken = layers.apply("Add", first, weights.tensor("embeddings.cls_token"));
-    return layers.apply("Add", padded, layers.concat(1, classToken, patchPositions()));
+    String padded = graph.apply("Pad", inRows, graph.integers(0, 1, 0, 0, 0, 0));
+    String first = graph.slice(weights.tensor(POSITIONS), 1, 0, 1);
+    String classToken = graph.apply("Add", first, weights.tensor("embeddings.cls_token"));
+    return graph.apply("Add", padded, graph.concat(1, classToken, patchPositions()));
   }
 
   /** The positions were learned for a larger square, and are interpolated as the publisher does. */
   private String patchPositions() {
     int learned = weights.shape(POSITIONS).get(1);
     long side = Math.round(Math.sqrt(learned - 1));
-    String all = layers.slice(weights.tensor(POSITIONS), 1, 1, learned);
-    String square = layers.reshape(layers.transpose(all, 0, 2, 1), 1, width, side, side);
+    String all = graph.slice(weights.tensor(POSITIONS), 1, 1, learned);
+    String square = graph.reshape(graph.transpose(all, 0, 2, 1), 1, width, side, side);
     String resized =
         graph.add(
             "Resize",
             List.of(square, "", "", graph.integers(1, width, rows, columns)),
             OnnxAttribute.of("mode", "cubic"));
-    return layers.transpose(layers.reshape(resized, 1, width, -1), 0, 2, 1);
+    return graph.transpose(graph.reshape(resized, 1, width, -1), 0, 2, 1);
   }
 
   /** Of the last block only the class token is needed, which saves most of its work. */
@@ -105,11 +108,11 @@ final class Dinov2Graph {
   }
 
   private String classTokens(String state) {
-    return layers.slice(layers.reshape(state, -1, (long) tokens * width), 1, 0, width);
+    return graph.slice(graph.reshape(state, -1, (long) tokens * width), 1, 0, width);
   }
 
   private String addScaled(String state, String change, String scale) {
-    return layers.apply(
-        "Add", state, layers.apply("Mul", change, weights.tensor(scale + ".lambda1")));
+    return graph.apply(
+        "Add", state, graph.apply("Mul", change, weights.tensor(scale + ".lambda1")));
   }
 }

@@ -18,30 +18,6 @@ final class EncoderLayers {
     this.weights = weights;
   }
 
-  String apply(String operator, String... inputs) {
-    return graph.add(operator, List.of(inputs));
-  }
-
-  String number(double value) {
-    return graph.floats(List.of(), (float) value);
-  }
-
-  String reshape(String tensor, long... shape) {
-    return apply("Reshape", tensor, graph.integers(shape));
-  }
-
-  String transpose(String tensor, long... axes) {
-    return graph.add("Transpose", List.of(tensor), OnnxAttribute.of("perm", axes));
-  }
-
-  String slice(String tensor, int axis, int from, int to) {
-    return apply("Slice", tensor, graph.integers(from), graph.integers(to), graph.integers(axis));
-  }
-
-  String concat(int axis, String... tensors) {
-    return graph.add("Concat", List.of(tensors), OnnxAttribute.of("axis", axis));
-  }
-
   String linear(String layer, String rows) {
     return graph.add("Gemm", withWeights(layer, rows), OnnxAttribute.of("transB", 1));
   }
@@ -60,8 +36,11 @@ final class EncoderLayers {
 
   /** In the order of operations that ONNX Runtime fuses into one. */
   String gelu(String rows) {
-    String erf = apply("Erf", apply("Div", rows, number(Math.sqrt(2))));
-    return apply("Mul", apply("Mul", rows, apply("Add", erf, number(1))), number(0.5));
+    String erf = graph.apply("Erf", graph.apply("Div", rows, graph.number(Math.sqrt(2))));
+    return graph.apply(
+        "Mul",
+        graph.apply("Mul", rows, graph.apply("Add", erf, graph.number(1))),
+        graph.number(0.5));
   }
 
   /**
@@ -85,21 +64,23 @@ final class EncoderLayers {
   String attention(
       List<String> projections, int heads, Tokens asking, Tokens all, @Nullable String bias) {
     int width = weights.shape(projections.get(0) + ".bias").get(0);
-    String queries = transpose(inHeads(projections.get(0), asking), 0, 2, 1, 3);
-    String keys = transpose(inHeads(projections.get(1), all), 0, 2, 3, 1);
-    String values = transpose(inHeads(projections.get(2), all), 0, 2, 1, 3);
-    String scale = number(Math.sqrt((double) heads / width));
-    String scores = apply("Mul", apply("MatMul", queries, keys), scale);
-    String shares = apply("Softmax", bias == null ? scores : apply("Add", scores, bias));
-    return reshape(transpose(apply("MatMul", shares, values), 0, 2, 1, 3), -1, width);
+    String queries = graph.transpose(inHeads(projections.get(0), asking), 0, 2, 1, 3);
+    String keys = graph.transpose(inHeads(projections.get(1), all), 0, 2, 3, 1);
+    String values = graph.transpose(inHeads(projections.get(2), all), 0, 2, 1, 3);
+    String scale = graph.number(Math.sqrt((double) heads / width));
+    String scores = graph.apply("Mul", graph.apply("MatMul", queries, keys), scale);
+    String shares =
+        graph.apply("Softmax", bias == null ? scores : graph.apply("Add", scores, bias));
+    return graph.reshape(
+        graph.transpose(graph.apply("MatMul", shares, values), 0, 2, 1, 3), -1, width);
   }
 
   private String inHeads(String layer, Tokens tokens) {
-    return apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
+    return graph.apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
   }
 
   /** Gives each row this length; a row of zeros stays. */
   String withLength(String rows, double length) {
-    return apply("Mul", apply("LpNormalization", rows), number(length));
+    return graph.apply("Mul", graph.apply("LpNormalization", rows), graph.number(length));
   }
 }

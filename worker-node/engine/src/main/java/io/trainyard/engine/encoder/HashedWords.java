@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /**
- * Tells which words and parts of words texts contain, without a vocabulary. It catches the names,
- * codes and misspellings that an encoder blurs. Stored models and exported programs rely on every
- * detail of it.
+ * Tells which words and parts of words texts contain, by feature hashing (Weinberger et al., 2009),
+ * without a vocabulary. It catches the names, codes and misspellings that an encoder blurs. Stored
+ * models and exported programs rely on every detail of it.
  */
 public final class HashedWords {
   /** How many numbers all texts of an item share. */

@@ -26,7 +26,7 @@ record LogMel(OnnxGraph graph) {
         graph.add(
             "Pad",
             List.of(
-                apply("Unsqueeze", clips, graph.integers(1)),
+                graph.apply("Unsqueeze", clips, graph.integers(1)),
                 graph.integers(0, 0, WINDOW / 2, 0, 0, WINDOW / 2 - HOP)),
             OnnxAttribute.of("mode", "reflect"));
     // A convolution, because not every runtime has the operator STFT.
@@ -36,15 +36,19 @@ record LogMel(OnnxGraph graph) {
             List.of(padded, graph.floats(List.of(2 * BINS, 1, WINDOW), fourierKernels())),
             OnnxAttribute.of("strides", new long[] {HOP}));
     String filters = graph.floats(List.of(BANDS, 2 * BINS), melFilters());
-    return scaled(apply("MatMul", filters, apply("Mul", parts, parts)));
+    return scaled(graph.apply("MatMul", filters, graph.apply("Mul", parts, parts)));
   }
 
   /** Keeps 80 dB below the loudest value of each clip. */
   private String scaled(String power) {
-    String log = apply("Log", apply("Max", power, number(1e-10)));
-    String bels = apply("Div", log, number(StrictMath.log(10)));
-    String floor = apply("Sub", apply("ReduceMax", bels, graph.integers(1, 2)), number(8));
-    return apply("Div", apply("Add", apply("Max", bels, floor), number(4)), number(4));
+    String log = graph.apply("Log", graph.apply("Max", power, graph.number(1e-10)));
+    String bels = graph.apply("Div", log, graph.number(StrictMath.log(10)));
+    String floor =
+        graph.apply("Sub", graph.apply("ReduceMax", bels, graph.integers(1, 2)), graph.number(8));
+    return graph.apply(
+        "Div",
+        graph.apply("Add", graph.apply("Max", bels, floor), graph.number(4)),
+        graph.number(4));
   }
 
   /** The cosines and then the sines, under a Hann window. */
@@ -84,13 +88,5 @@ record LogMel(OnnxGraph graph) {
     return mels < KNEE_MELS
         ? KNEE_HERTZ * mels / KNEE_MELS
         : KNEE_HERTZ * StrictMath.exp(LOG_STEP * (mels - KNEE_MELS));
-  }
-
-  private String apply(String operator, String... inputs) {
-    return graph.add(operator, List.of(inputs));
-  }
-
-  private String number(double value) {
-    return graph.floats(List.of(), (float) value);
   }
 }

@@ -84,11 +84,11 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     OnnxGraph graph = weights.graph();
     EncoderLayers layers = new EncoderLayers(weights);
     String rows =
-        layers.reshape(pixels, -1, picture.length(0), picture.length(1), picture.pictureChannels());
-    String resized = resized(graph, layers.transpose(rows, 0, 3, 1, 2));
+        graph.reshape(pixels, -1, picture.length(0), picture.length(1), picture.pictureChannels());
+    String resized = resized(graph, graph.transpose(rows, 0, 3, 1, 2));
     // This also gives a grey picture three channels.
-    String centred = layers.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
-    String normal = layers.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
+    String centred = graph.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
+    String normal = graph.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
     String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
     return layers.withLength(embeddings, Math.sqrt(size()));
   }
@@ -107,9 +107,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   private static String resized(OnnxGraph graph, String pictures, int rows, int columns) {
     String items = graph.add("Shape", List.of(pictures), OnnxAttribute.of("end", 2));
-    String shape =
-        graph.add(
-            "Concat", List.of(items, graph.integers(rows, columns)), OnnxAttribute.of("axis", 0));
+    String shape = graph.concat(0, items, graph.integers(rows, columns));
     String resized =
         graph.add(
             "Resize",
@@ -118,10 +116,10 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
             OnnxAttribute.of("antialias", 1),
             OnnxAttribute.of("exclude_outside", 1),
             OnnxAttribute.ofFloat("cubic_coeff_a", -0.5f));
-    String white = graph.floats(List.of(), 255);
-    String bytes = graph.add("Round", List.of(graph.add("Mul", List.of(resized, white))));
-    String clipped = graph.add("Clip", List.of(bytes, graph.floats(List.of(), 0), white));
-    return graph.add("Div", List.of(clipped, white));
+    String white = graph.number(255);
+    String bytes = graph.apply("Round", graph.apply("Mul", resized, white));
+    String clipped = graph.apply("Clip", bytes, graph.number(0), white);
+    return graph.apply("Div", clipped, white);
   }
 
   /** The length of a side as the encoder sees it. */

@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Adds random kernels to a graph, and pools their outputs over time. The algorithms of {@link
- * Random} are specified, so every Java draws the same kernels.
+ * Adds random kernels to a graph, and pools their outputs over time, after ROCKET, MiniRocket and
+ * Hydra (Dempster et al., 2020, 2021 and 2023). The algorithms of {@link Random} are specified, so
+ * every Java draws the same kernels.
  */
 record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   static final int KERNELS = 64;
@@ -41,14 +42,14 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
    */
   List<String> features(String series, int dilation) {
     String outputs = convolved(series, dilation);
-    String size = overTime("ReduceMean", apply("Abs", outputs));
+    String size = overTime("ReduceMean", graph.apply("Abs", outputs));
     String shares = graph.floats(List.of(KERNELS, 1), normal(KERNELS, THRESHOLD_SPREAD));
     return Stream.of(
-            shareOfSteps(apply("Greater", outputs, apply("Mul", size, shares))),
-            apply("Sqrt", shareOfSteps(wins(outputs))),
-            apply("Log", apply("Add", size, graph.floats(List.of(), LEAST_SIZE))),
-            apply("Sqrt", apply("Abs", overTime("ReduceMax", outputs))))
-        .map(feature -> apply("Flatten", feature))
+            shareOfSteps(graph.apply("Greater", outputs, graph.apply("Mul", size, shares))),
+            graph.apply("Sqrt", shareOfSteps(wins(outputs))),
+            graph.apply("Log", graph.apply("Add", size, graph.number(LEAST_SIZE))),
+            graph.apply("Sqrt", graph.apply("Abs", overTime("ReduceMax", outputs))))
+        .map(feature -> graph.apply("Flatten", feature))
         .toList();
   }
 
@@ -87,18 +88,16 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   }
 
   private String wins(String outputs) {
-    String groups = apply("Reshape", outputs, graph.integers(0, KERNELS / RIVALS, RIVALS, -1));
-    return apply("Equal", groups, apply("ReduceMax", groups, graph.integers(2)));
+    String groups = graph.reshape(outputs, 0, KERNELS / RIVALS, RIVALS, -1);
+    return graph.apply("Equal", groups, graph.apply("ReduceMax", groups, graph.integers(2)));
   }
 
   private String shareOfSteps(String truths) {
-    return overTime(
-        "ReduceMean",
-        graph.add("Cast", List.of(truths), OnnxAttribute.of("to", TensorType.FLOAT.number())));
+    return overTime("ReduceMean", graph.cast(truths, TensorType.FLOAT));
   }
 
   private String overTime(String reduction, String tensor) {
-    return apply(reduction, tensor, graph.integers(-1));
+    return graph.apply(reduction, tensor, graph.integers(-1));
   }
 
   private float[] normal(int count, double spread) {
@@ -107,9 +106,5 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
       numbers[i] = (float) (spread * random.nextGaussian());
     }
     return numbers;
-  }
-
-  private String apply(String operator, String... inputs) {
-    return graph.add(operator, List.of(inputs));
   }
 }

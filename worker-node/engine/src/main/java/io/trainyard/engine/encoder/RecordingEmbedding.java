@@ -2,7 +2,6 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
@@ -77,7 +76,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
    * @return their embeddings
    */
   public String addTo(OnnxGraph graph, String items) {
-    String values = graph.add("Reshape", List.of(items, graph.integers(-1, channels, steps)));
+    String values = graph.reshape(items, -1, channels, steps);
     RandomConvolutions convolutions = new RandomConvolutions(graph, channels, new Random(SEED));
     List<String> features = new ArrayList<>();
     for (String series : List.of(values, differences(graph, values))) {
@@ -85,7 +84,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
         features.addAll(convolutions.features(series, dilation(i)));
       }
     }
-    return graph.add("Concat", features, OnnxAttribute.of("axis", 1));
+    return graph.concat(1, features);
   }
 
   /** They grow exponentially, until a kernel spans the recording. */
@@ -96,10 +95,9 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
 
   private String differences(OnnxGraph graph, String values) {
     String time = graph.integers(2);
-    String later =
-        graph.add("Slice", List.of(values, graph.integers(1), graph.integers(steps), time));
+    String later = graph.apply("Slice", values, graph.integers(1), graph.integers(steps), time);
     String earlier =
-        graph.add("Slice", List.of(values, graph.integers(0), graph.integers(steps - 1L), time));
-    return graph.add("Sub", List.of(later, earlier));
+        graph.apply("Slice", values, graph.integers(0), graph.integers(steps - 1L), time);
+    return graph.apply("Sub", later, earlier);
   }
 }

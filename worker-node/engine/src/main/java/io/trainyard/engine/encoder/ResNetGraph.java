@@ -6,7 +6,10 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A residual network of basic blocks. Its embedding is the mean of each of its last channels. */
+/**
+ * A residual network of basic blocks (He et al., 2016). Its embedding is the mean of each of its
+ * last channels.
+ */
 final class ResNetGraph {
   static final ForPictures RESNET18 =
       new ForPictures(
@@ -27,7 +30,7 @@ final class ResNetGraph {
     String state =
         graph.add(
             "MaxPool",
-            List.of(layers.apply("Relu", convolution("conv1", "bn1", pictures, 2))),
+            List.of(graph.apply("Relu", convolution("conv1", "bn1", pictures, 2))),
             OnnxAttribute.of("kernel_shape", new long[] {3, 3}),
             OnnxAttribute.of("strides", new long[] {2, 2}),
             OnnxAttribute.of("pads", new long[] {1, 1, 1, 1}));
@@ -36,7 +39,7 @@ final class ResNetGraph {
         state = block("layer" + stage + "." + block + ".", state);
       }
     }
-    return layers.apply("Flatten", layers.apply("GlobalAveragePool", state));
+    return graph.apply("Flatten", graph.apply("GlobalAveragePool", state));
   }
 
   private boolean hasBlock(int stage, int block) {
@@ -46,10 +49,10 @@ final class ResNetGraph {
   private String block(String name, String input) {
     boolean halves = weights.has(name + "downsample.0.weight");
     String first = convolution(name + "conv1", name + "bn1", input, halves ? 2 : 1);
-    String second = convolution(name + "conv2", name + "bn2", layers.apply("Relu", first), 1);
+    String second = convolution(name + "conv2", name + "bn2", graph.apply("Relu", first), 1);
     String shortcut =
         halves ? convolution(name + "downsample.0", name + "downsample.1", input, 2) : input;
-    return layers.apply("Relu", layers.apply("Add", second, shortcut));
+    return graph.apply("Relu", graph.apply("Add", second, shortcut));
   }
 
   private String convolution(String layer, String norm, String input, int stride) {

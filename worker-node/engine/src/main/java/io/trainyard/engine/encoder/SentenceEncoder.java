@@ -6,11 +6,8 @@ import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Computes the embeddings of texts with a pretrained encoder. Thread-safe. */
 final class SentenceEncoder implements AutoCloseable {
@@ -54,24 +51,10 @@ final class SentenceEncoder implements AutoCloseable {
   float[][] embed(List<String> texts) {
     List<long[]> ids = texts.stream().map(text -> padded(tokenizer.ids(text))).toList();
     float[][] embeddings = new float[texts.size()][];
-    List<List<Integer>> batches = batches(ids);
+    List<Integer> lengths = ids.stream().map(text -> text.length).toList();
+    List<List<Integer>> batches = LengthBuckets.of(lengths, length -> length, TOKENS_IN_BATCH);
     ComputeThreads.shared().forEach(batches.size(), i -> embed(batches.get(i), ids, embeddings));
     return embeddings;
-  }
-
-  private static List<List<Integer>> batches(List<long[]> ids) {
-    List<List<Integer>> batches = new ArrayList<>();
-    IntStream.range(0, ids.size())
-        .boxed()
-        .collect(Collectors.groupingBy(text -> ids.get(text).length))
-        .forEach(
-            (length, alike) -> {
-              int most = Math.max(1, TOKENS_IN_BATCH / length);
-              for (int first = 0; first < alike.size(); first += most) {
-                batches.add(alike.subList(first, Math.min(alike.size(), first + most)));
-              }
-            });
-    return batches;
   }
 
   private void embed(List<Integer> batch, List<long[]> ids, float[][] into) {

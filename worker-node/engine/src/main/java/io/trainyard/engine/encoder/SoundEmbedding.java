@@ -94,26 +94,20 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
 
   /** Another microphone or distance changes the level, but not the class. */
   private static String equallyLoud(OnnxGraph graph, String clips) {
-    String peaks =
-        graph.add("ReduceMax", List.of(graph.add("Abs", List.of(clips)), graph.integers(1)));
-    String least = graph.floats(List.of(), QUIETEST_PEAK);
-    return graph.add("Div", List.of(clips, graph.add("Max", List.of(peaks, least))));
+    String peaks = graph.apply("ReduceMax", graph.apply("Abs", clips), graph.integers(1));
+    String least = graph.number(QUIETEST_PEAK);
+    return graph.apply("Div", clips, graph.apply("Max", peaks, least));
   }
 
   /** Cuts the clips to an item, and then to {@link SoundPreparation#length}. */
   private String heard(OnnxGraph graph, String clips) {
     String least = graph.integers(SoundPreparation.MIN_SAMPLES);
     String filled =
-        graph.add("Pad", List.of(clips, graph.integers(0, 0, 0, SoundPreparation.MIN_SAMPLES)));
+        graph.apply("Pad", clips, graph.integers(0, 0, 0, SoundPreparation.MIN_SAMPLES));
     String items = first(graph, filled, graph.integers(samples));
-    String loudest =
-        graph.add("ReduceMax", List.of(graph.add("Abs", List.of(items)), graph.integers(0)));
+    String loudest = graph.apply("ReduceMax", graph.apply("Abs", items), graph.integers(0));
     // With a 1 in front, the position of the last 1 is the length, also of silence.
-    String sounding =
-        graph.add(
-            "Concat",
-            List.of(graph.floats(List.of(1, 1), 1), graph.add("Sign", List.of(loudest))),
-            OnnxAttribute.of("axis", 1));
+    String sounding = graph.concat(1, graph.floats(List.of(1, 1), 1), graph.apply("Sign", loudest));
     String length =
         graph.add(
             "ArgMax",
@@ -121,11 +115,11 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
             OnnxAttribute.of("axis", 1),
             OnnxAttribute.of("keepdims", 0),
             OnnxAttribute.of("select_last_index", 1));
-    return first(graph, items, graph.add("Max", List.of(length, least)));
+    return first(graph, items, graph.apply("Max", length, least));
   }
 
   private static String first(OnnxGraph graph, String rows, String length) {
-    return graph.add("Slice", List.of(rows, graph.integers(0), length, graph.integers(1)));
+    return graph.apply("Slice", rows, graph.integers(0), length, graph.integers(1));
   }
 
   private ForSounds architecture() {

@@ -7,17 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the numbers of a {@link TextEmbedding}. */
-final class TextEmbedder implements Embedder {
+record TextEmbedder(TextEmbedding step, @Nullable SentenceEncoder encoder) implements Embedder {
   /** Bounds the memory for tokens. */
   private static final int ITEMS_AT_ONCE = 512;
-
-  private final TextEmbedding step;
-  private final @Nullable SentenceEncoder encoder;
-
-  TextEmbedder(TextEmbedding step, @Nullable SentenceEncoder encoder) {
-    this.step = step;
-    this.encoder = encoder;
-  }
 
   @Override
   public float[][] embed(List<ItemContent> items) {

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The encoder of Whisper, on a clip of its own length instead of 30 s. Its embedding has the mean
- * token after each layer: the first layers tell noises apart, and the last ones words.
+ * The encoder of Whisper (Radford et al., 2022), on a clip of its own length instead of 30 s. Its
+ * embedding has the mean token after each layer: the first layers tell noises apart, and the last
+ * ones words.
  */
 final class WhisperGraph {
   static final ForSounds TINY =
@@ -34,19 +35,19 @@ final class WhisperGraph {
 
   private String add(String spectrogram) {
     String tokens =
-        layers.transpose(convolution("conv2", 2, convolution("conv1", 1, spectrogram)), 0, 2, 1);
-    String shape = layers.apply("Shape", tokens);
+        graph.transpose(convolution("conv2", 2, convolution("conv1", 1, spectrogram)), 0, 2, 1);
+    String shape = graph.apply("Shape", tokens);
     String inHeads =
-        layers.concat(0, layers.slice(shape, 0, 0, 2), graph.integers(HEADS, WIDTH / HEADS));
-    String state = layers.reshape(layers.apply("Add", tokens, positions(shape)), -1, WIDTH);
+        graph.concat(0, graph.slice(shape, 0, 0, 2), graph.integers(HEADS, WIDTH / HEADS));
+    String state = graph.reshape(graph.apply("Add", tokens, positions(shape)), -1, WIDTH);
     String normal = normalised(0, state);
     List<String> means = new ArrayList<>();
     for (int layer = 0; layer < LAYERS; layer++) {
       state = block(ENCODER + "layers." + layer, state, new Tokens(normal, inHeads));
       normal = normalised(layer + 1, state);
-      means.add(meanToken(layers.apply("Reshape", normal, shape)));
+      means.add(meanToken(graph.apply("Reshape", normal, shape)));
     }
-    return layers.concat(1, means.toArray(String[]::new));
+    return graph.concat(1, means);
   }
 
   private String convolution(String layer, long stride, String frames) {
@@ -60,7 +61,7 @@ final class WhisperGraph {
 
   private String positions(String shape) {
     String table = weights.tensor(ENCODER + "embed_positions.weight");
-    return layers.apply("Slice", table, graph.integers(0), layers.slice(shape, 0, 1, 2));
+    return graph.apply("Slice", table, graph.integers(0), graph.slice(shape, 0, 1, 2));
   }
 
   /** The state as a layer reads it, or as the decoder does. */
@@ -73,15 +74,15 @@ final class WhisperGraph {
     String attention = layer + ".self_attn";
     List<String> projections = PROJECTIONS.stream().map(name -> attention + name).toList();
     String attended = layers.attention(projections, HEADS, normal, normal, null);
-    String mixed = layers.apply("Add", state, layers.linear(attention + ".out_proj", attended));
+    String mixed = graph.apply("Add", state, layers.linear(attention + ".out_proj", attended));
     String hidden =
         layers.linear(
             layer + ".fc1", layers.layerNorm(layer + ".final_layer_norm", mixed, EPSILON));
-    return layers.apply("Add", mixed, layers.linear(layer + ".fc2", layers.gelu(hidden)));
+    return graph.apply("Add", mixed, layers.linear(layer + ".fc2", layers.gelu(hidden)));
   }
 
   private String meanToken(String tokens) {
-    String mean = layers.reshape(layers.apply("ReduceMean", tokens, graph.integers(1)), -1, WIDTH);
+    String mean = graph.reshape(graph.apply("ReduceMean", tokens, graph.integers(1)), -1, WIDTH);
     return layers.withLength(mean, Math.sqrt(WIDTH));
   }
 }

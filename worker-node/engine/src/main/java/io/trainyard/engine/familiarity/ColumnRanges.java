@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.model.UnfamiliarCell;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
@@ -126,7 +128,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     return Math.rint(seconds / step) * step;
   }
 
-  String addTo(GraphMath math, String items, List<InputColumn> inputs) {
+  String addTo(OnnxGraph graph, String items, List<InputColumn> inputs) {
     int size = size(inputs);
     float[] floors = new float[size];
     float[] ceilings = new float[size];
@@ -146,16 +148,17 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
       }
       at += input.size();
     }
-    String cells = math.pick(items, LongStream.range(0, size).toArray());
+    String cells = graph.columns(items, LongStream.range(0, size).toArray());
     String beyond =
-        math.apply(
+        graph.apply(
             "Or",
-            math.apply("Less", cells, math.row(floors)),
-            math.apply("Greater", cells, math.row(ceilings)));
-    String knownWords = math.sum(math.apply("Mul", cells, math.row(ofClosedColumn)));
-    return math.apply(
+            graph.apply("Less", cells, graph.row(floors)),
+            graph.apply("Greater", cells, graph.row(ceilings)));
+    String knownWords = graph.rowSums(graph.apply("Mul", cells, graph.row(ofClosedColumn)));
+    return graph.apply(
         "Or",
-        math.apply("Greater", math.count(beyond), math.number(0)),
-        math.apply("Less", knownWords, math.number(closedColumns)));
+        graph.apply(
+            "Greater", graph.rowSums(graph.cast(beyond, TensorType.FLOAT)), graph.number(0)),
+        graph.apply("Less", knownWords, graph.number(closedColumns)));
   }
 }

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded summary of the training data, without any of its items, by which unfamiliar items are
- * recognised. Immutable.
+ * A bounded summary of the training data, without any of its items, by which unfamiliar
+ * (out-of-distribution) items are recognised. Immutable.
  *
  * @param columns for the columns of a table besides its texts
  * @param prototypes for pictures, recordings and texts
@@ -50,13 +50,12 @@ public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes p
    * @return a truth value for each item
    */
   public String addTo(OnnxGraph graph, String items, List<InputColumn> inputs) {
-    GraphMath math = new GraphMath(graph);
     List<String> tests = new ArrayList<>();
     if (columns != null) {
-      tests.add(columns.addTo(math, items, inputs));
+      tests.add(columns.addTo(graph, items, inputs));
     }
     if (prototypes != null) {
-      tests.add(prototypes.addTo(math, items));
+      tests.add(prototypes.addTo(graph, items));
     }
     return tests.size() == 1 ? tests.get(0) : graph.add("Or", tests);
   }

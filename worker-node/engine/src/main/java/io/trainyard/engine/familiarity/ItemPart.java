@@ -3,7 +3,6 @@ package io.trainyard.engine.familiarity;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** Consecutive numbers of an item, such as its embedding. */
@@ -35,9 +34,6 @@ public record ItemPart(int from, int size) implements ItemView {
 
   @Override
   public String addTo(OnnxGraph graph, String items) {
-    return graph.add(
-        "Slice",
-        List.of(
-            items, graph.integers(from), graph.integers((long) from + size), graph.integers(1)));
+    return graph.slice(items, 1, from, (long) from + size);
   }
 }

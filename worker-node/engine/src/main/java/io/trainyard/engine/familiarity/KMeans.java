@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Groups points by k-means. The same points in the same order give the same means. */
+/**
+ * Clusters points by Lloyd's k-means (1982). The same points in the same order give the same means.
+ */
 final class KMeans {
 
   /** No mean stands for fewer points, so that none gives an item away. */

@@ -69,10 +69,8 @@ public record PictureSketch(int rows, int columns, int channels) implements Item
 
   @Override
   public String addTo(OnnxGraph graph, String items) {
-    String pixels =
-        graph.add("Reshape", List.of(items, graph.integers(-1, rows, columns, channels)));
-    String planes =
-        graph.add("Transpose", List.of(pixels), OnnxAttribute.of("perm", new long[] {0, 3, 1, 2}));
+    String pixels = graph.reshape(items, -1, rows, columns, channels);
+    String planes = graph.transpose(pixels, 0, 3, 1, 2);
     String here = shifted(graph, planes, 0, 0);
     List<String> layers =
         List.of(
@@ -83,25 +81,23 @@ public record PictureSketch(int rows, int columns, int channels) implements Item
     String means =
         graph.add(
             "AveragePool",
-            List.of(graph.add("Concat", layers, OnnxAttribute.of("axis", 1))),
+            List.of(graph.concat(1, layers)),
             OnnxAttribute.of("kernel_shape", cell),
             OnnxAttribute.of("strides", cell));
-    return graph.add("Flatten", List.of(means));
+    return graph.apply("Flatten", means);
   }
 
   private String shifted(OnnxGraph graph, String planes, long down, long right) {
     String ends =
         graph.integers(down + (long) GRID * cell(rows), right + (long) GRID * cell(columns));
-    return graph.add(
-        "Slice", List.of(planes, graph.integers(down, right), ends, graph.integers(2, 3)));
+    return graph.apply("Slice", planes, graph.integers(down, right), ends, graph.integers(2, 3));
   }
 
   private String edges(OnnxGraph graph, String here, String neighbours) {
-    GraphMath math = new GraphMath(graph);
-    String steps = math.apply("Abs", math.apply("Sub", neighbours, here));
-    return math.apply(
+    String steps = graph.apply("Abs", graph.apply("Sub", neighbours, here));
+    return graph.apply(
         "Mul",
-        math.apply("ReduceSum", steps, graph.integers(1)),
-        math.number(EDGE_WEIGHT / channels));
+        graph.apply("ReduceSum", steps, graph.integers(1)),
+        graph.number(EDGE_WEIGHT / channels));
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.engine.familiarity;
 
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
@@ -34,19 +35,20 @@ public record Prototypes(ItemView view, float[] means, float limit) {
   }
 
   /** Computes |x|² - 2 x·m + |m|², which needs no tensor of all differences. */
-  String addTo(GraphMath math, String items) {
-    OnnxGraph graph = math.graph();
+  String addTo(OnnxGraph graph, String items) {
+
     String points = view.addTo(graph, items);
     String all = graph.floats(List.of(means.length / view.size(), view.size()), means);
     String products =
         graph.add(
             "Gemm",
-            List.of(points, all, math.sum(math.apply("Mul", all, all))),
+            List.of(points, all, graph.rowSums(graph.apply("Mul", all, all))),
             OnnxAttribute.ofFloat("alpha", -2),
             OnnxAttribute.of("transB", 1));
-    String lengths = math.apply("ReduceSum", math.apply("Mul", points, points), graph.integers(1));
+    String lengths =
+        graph.apply("ReduceSum", graph.apply("Mul", points, points), graph.integers(1));
     String near =
-        math.apply("LessOrEqual", math.apply("Add", products, lengths), math.number(limit));
-    return math.apply("Less", math.count(near), math.number(1));
+        graph.apply("LessOrEqual", graph.apply("Add", products, lengths), graph.number(limit));
+    return graph.apply("Less", graph.rowSums(graph.cast(near, TensorType.FLOAT)), graph.number(1));
   }
 }

@@ -2,7 +2,6 @@ package io.trainyard.engine.familiarity;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -60,20 +59,15 @@ public record RecordingSketch(int channels, int steps) implements ItemView {
 
   @Override
   public String addTo(OnnxGraph graph, String items) {
-    GraphMath math = new GraphMath(graph);
-    String values = math.apply("Reshape", items, graph.integers(-1, channels, steps));
-    List<String> parts = new ArrayList<>(List.of(math.apply("GlobalAveragePool", values)));
+    String values = graph.reshape(items, -1, channels, steps);
+    List<String> parts = new ArrayList<>(List.of(graph.apply("GlobalAveragePool", values)));
     for (int lag : lags()) {
       String changes =
-          math.apply("Sub", part(math, values, lag, steps), part(math, values, 0, steps - lag));
-      String change = math.apply("GlobalAveragePool", math.apply("Abs", changes));
-      parts.add(math.apply("Log", math.apply("Add", change, math.number(LEAST_CHANGE))));
+          graph.apply(
+              "Sub", graph.slice(values, 2, lag, steps), graph.slice(values, 2, 0, steps - lag));
+      String change = graph.apply("GlobalAveragePool", graph.apply("Abs", changes));
+      parts.add(graph.apply("Log", graph.apply("Add", change, graph.number(LEAST_CHANGE))));
     }
-    return math.apply("Flatten", graph.add("Concat", parts, OnnxAttribute.of("axis", 2)));
-  }
-
-  private static String part(GraphMath math, String values, int from, int to) {
-    OnnxGraph graph = math.graph();
-    return math.apply("Slice", values, graph.integers(from), graph.integers(to), graph.integers(2));
+    return graph.apply("Flatten", graph.concat(2, parts));
   }
 }

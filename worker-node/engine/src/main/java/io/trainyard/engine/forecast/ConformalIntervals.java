@@ -21,8 +21,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The ranges of a forecast. Errors count relative to the usual error of their series, and grow with
- * a power of the distance; the backtests give that power and the quantile (conformal prediction).
+ * The ranges of a forecast, by split conformal prediction with normalised errors (Papadopoulos et
+ * al., 2002; Lei et al., 2018). Errors count relative to the usual error of their series, and grow
+ * with a power of the distance; the backtests give that power and the quantile.
  */
 record ConformalIntervals(ForecastPreparation model) {
   static final double HOLDS = 0.9;

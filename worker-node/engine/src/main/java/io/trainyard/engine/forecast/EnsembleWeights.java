@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Weighs the members of a forecast by their errors. Weights move from their start with evidence.
+ * Weighs the members of a forecast by their errors (after Bates and Granger, 1969). Weights move
+ * from their start with evidence.
  */
 final class EnsembleWeights {
   /** With so many errors, the weights move half as far as they can. */

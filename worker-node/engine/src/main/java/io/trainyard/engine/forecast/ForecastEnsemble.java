@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** The forecasters of a model by their names. */
+/** The members of a forecast by their names, whose weighted mean the model answers with. */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
   /** The one list of them. */
   static ForecastEnsemble of(ForecastPreparation model, ModelInUse inUse) {

@@ -49,11 +49,11 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestVer
         && model.scaling().longest() < WEEKS_FOR_CHRISTMAS
         && LongStream.range(end, end + model.horizon())
             .mapToObj(week -> model.step().timeAt(week).orElseThrow())
-            .anyMatch(
-                time ->
-                    time.getMonth() == Month.DECEMBER
-                        && time.getDayOfMonth() >= 19
-                        && time.getDayOfMonth() <= 25);
+            .anyMatch(start -> weekHasChristmasDay(start.getMonth(), start.getDayOfMonth()));
+  }
+
+  private static boolean weekHasChristmasDay(Month month, int firstDay) {
+    return month == Month.DECEMBER && firstDay >= 19 && firstDay <= 25;
   }
 
   private Optional<Finding> advice() {

@@ -39,7 +39,9 @@ record Shock(long first, long last) {
     while (last + 1 < errors.size() && errors.get(last + 1) > NEAR * median) {
       last++;
     }
-    return last + 1 == errors.size() || peaks[peaks.length - 1] > last
+    boolean isOver = last + 1 < errors.size();
+    boolean isOnlyOne = peaks[peaks.length - 1] <= last;
+    return !isOver || !isOnlyOne
         ? Optional.empty()
         : Optional.of(new Shock(origins.get(first), origins.get(last)));
   }

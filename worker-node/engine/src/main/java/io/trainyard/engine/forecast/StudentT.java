@@ -1,6 +1,6 @@
 package io.trainyard.engine.forecast;
 
-/** Student's distribution, for conclusions from a few backtests. */
+/** Student's t-distribution, for conclusions from a few backtests. */
 final class StudentT {
   private StudentT() {}
 

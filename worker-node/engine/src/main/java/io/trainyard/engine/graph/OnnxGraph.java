@@ -76,6 +76,45 @@ public final class OnnxGraph {
     return output;
   }
 
+  /** The same for an operator without attributes. */
+  public String apply(String operator, String... inputs) {
+    return add(operator, List.of(inputs));
+  }
+
+  public String cast(String tensor, TensorType type) {
+    return add("Cast", List.of(tensor), OnnxAttribute.of("to", type.number()));
+  }
+
+  public String reshape(String tensor, long... shape) {
+    return apply("Reshape", tensor, integers(shape));
+  }
+
+  public String transpose(String tensor, long... axes) {
+    return add("Transpose", List.of(tensor), OnnxAttribute.of("perm", axes));
+  }
+
+  public String slice(String tensor, int axis, long from, long to) {
+    return apply("Slice", tensor, integers(from), integers(to), integers(axis));
+  }
+
+  public String concat(int axis, String... tensors) {
+    return concat(axis, List.of(tensors));
+  }
+
+  public String concat(int axis, List<String> tensors) {
+    return add("Concat", tensors, OnnxAttribute.of("axis", axis));
+  }
+
+  /** Picks the values at these places of each row. */
+  public String columns(String rows, long... places) {
+    return add("Gather", List.of(rows, integers(places)), OnnxAttribute.of("axis", 1));
+  }
+
+  /** The sum of each row, without the dimension of its numbers. */
+  public String rowSums(String rows) {
+    return add("ReduceSum", List.of(rows, integers(1)), OnnxAttribute.of("keepdims", 0));
+  }
+
   /** Adds a node whose first output is not needed, and returns the second one. */
   public String addForSecondOutput(
       String operator, List<String> inputs, AttributeProto... attributes) {
@@ -102,6 +141,15 @@ public final class OnnxGraph {
     byte[] bytes = new byte[values.length * Float.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(values);
     return floats(shape, ByteString.copyFrom(bytes));
+  }
+
+  /** Adds one float. */
+  public String number(double value) {
+    return floats(List.of(), (float) value);
+  }
+
+  public String row(float... values) {
+    return floats(List.of(values.length), values);
   }
 
   /** Adds floats that stay in another file, which is named without its folder. */

@@ -8,19 +8,17 @@ import io.trainyard.engine.archive.StoredZipWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The file format of a trained model: a zip that plain DL4J can open, with the provenance, the
- * class names, a README, trees and {@link Attachment}s. Of several networks, DL4J opens the first;
- * the others have only their parameters, and none has an updater state. Entries are stored without
+ * class names, a README, trees and the assessment. Of several networks, DL4J opens the first; the
+ * others have only their parameters, and none has an updater state. Entries are stored without
  * compression. The same model always gives the same bytes. Thread-safe.
  */
 public final class ModelFile {
@@ -30,6 +28,7 @@ public final class ModelFile {
   static final String PROVENANCE = "provenance.json";
   static final String LABELS = "labels.txt";
   static final String FAMILIARITY = "familiarity.json";
+  static final String ASSESSMENT = "assessment.json";
   static final String README = "README.md";
 
   private ModelFile() {}
@@ -38,25 +37,18 @@ public final class ModelFile {
   public static void write(TrainedModel model, OutputStream to) throws IOException {
     try {
       StoredZipWriter zip = new StoredZipWriter(to);
-      byte[] configuration =
-          model.network().dl4jConfigurationJson().getBytes(StandardCharsets.UTF_8);
-      zip.add(CONFIGURATION, out -> out.write(configuration));
+      zip.add(CONFIGURATION, model.network().dl4jConfigurationJson());
       addArrays(model.networks(), zip);
       TreeEntries.write(model.trees(), zip);
-      byte[] provenance = Json.bytes(model.provenance());
-      zip.add(PROVENANCE, out -> out.write(provenance));
-      byte[] labels = lines(model.provenance().labels()).getBytes(StandardCharsets.UTF_8);
-      zip.add(LABELS, out -> out.write(labels));
-      byte[] readme =
-          (ModelReadme.of(model.provenance()) + ModelReadme.otherEntries(entries(model)))
-              .getBytes(StandardCharsets.UTF_8);
-      zip.add(README, out -> out.write(readme));
+      zip.add(PROVENANCE, Json.bytes(model.provenance()));
+      zip.add(LABELS, lines(model.provenance().labels()));
+      zip.add(
+          README, ModelReadme.of(model.provenance()) + ModelReadme.otherEntries(entries(model)));
       if (model.familiarity() != null) {
-        byte[] familiarity = Json.bytes(model.familiarity());
-        zip.add(FAMILIARITY, out -> out.write(familiarity));
+        zip.add(FAMILIARITY, Json.bytes(model.familiarity()));
       }
-      for (Map.Entry<Attachment, byte[]> attached : model.attachments().entrySet()) {
-        zip.add(attached.getKey().entry(), out -> out.write(attached.getValue()));
+      if (model.assessment() != null) {
+        zip.add(ASSESSMENT, model.assessment());
       }
       zip.finish();
     } finally {
@@ -68,7 +60,9 @@ public final class ModelFile {
   private static Set<String> entries(TrainedModel model) {
     Set<String> entries = new HashSet<>(ModelFileEntries.coefficients(model.provenance()));
     entries.addAll(TreeEntries.of(model.trees()).keySet());
-    model.attachments().keySet().forEach(attachment -> entries.add(attachment.entry()));
+    if (model.assessment() != null) {
+      entries.add(ASSESSMENT);
+    }
     if (model.familiarity() != null) {
       entries.add(FAMILIARITY);
     }
@@ -98,65 +92,51 @@ public final class ModelFile {
   }
 
   /**
-   * Reads an untrusted file. It deserializes no Java objects and loads no class that the file
-   * names: it builds a new network from the validated provenance and copies only arrays of the
-   * expected length with finite numbers.
+   * Reads an untrusted file, without the state that learning needs. It deserializes no Java objects
+   * and loads no class that the file names: it builds a new network from the validated provenance
+   * and copies only arrays of the expected length with finite numbers.
    *
    * @throws InvalidModelException if it is not a valid model file
    */
-  public static TrainedModel read(Path file) throws IOException {
-    return new ModelFileReader(file).read(true);
+  public static TrainedModel readForPrediction(Path file) throws IOException {
+    return ModelFileReader.read(file, ModelFileReader::forPrediction);
   }
 
-  /** Reads the state of a network, counted from 0, like {@link #read}, but builds no network. */
+  /** Reads the state of a network, counted from 0, with the same care, but builds no network. */
   public static NetworkState readState(Path file, int network) throws IOException {
-    return new ModelFileReader(file).readState(network);
+    return ModelFileReader.read(file, zip -> ModelFileReader.state(zip, network));
   }
 
   /** Reads the provenance, and nothing else of the file. */
   public static ModelProvenance readProvenance(Path file) throws IOException {
-    return new ModelFileReader(file).readProvenance();
+    return ModelFileReader.read(file, ModelFileReader::provenance);
+  }
+
+  /** Reads the assessment, if there is one, and nothing else of the file. */
+  public static <T> Optional<T> readAssessment(Path file, Class<T> type) throws IOException {
+    return ModelFileReader.read(file, zip -> ModelFileReader.json(zip, ASSESSMENT, type));
   }
 
   /**
-   * Reads an attachment, and nothing else of the file.
-   *
-   * @return empty if the file does not have it
-   * @throws InvalidModelException if it is not JSON of this type
-   */
-  public static <T> Optional<T> readAttachment(Path file, Attachment attachment, Class<T> type)
-      throws IOException {
-    return new ModelFileReader(file).readAttachment(attachment, type);
-  }
-
-  /**
-   * Validates a file like {@link #read}, but builds no network and holds only a few numbers in
-   * memory.
+   * Validates a file like {@link #readForPrediction}, but builds no network and holds only a few
+   * numbers in memory.
    *
    * @return the provenance that the file states
    */
   public static ModelProvenance check(Path file) throws IOException {
-    return new ModelFileReader(file).check();
+    return ModelFileReader.read(file, ModelFileReader::check);
   }
 
   /**
-   * Reads the provenance and the parameters like {@link #read}, but builds no network. The
-   * parameters stay in a temporary file that is deleted already, and take no space in the heap.
+   * Reads the provenance and the parameters like {@link #readForPrediction}, but builds no network.
+   * The parameters stay in a temporary file that is deleted already, and take no space in the heap.
    */
   public static ModelParameters readParameters(Path file) throws IOException {
-    return new ModelFileReader(file).readParameters();
-  }
-
-  /**
-   * Like {@link #read}, but for a model that only makes predictions: it takes a quarter of the
-   * memory, because it has neither gradients nor the optimizer's moments.
-   */
-  public static TrainedModel readForPrediction(Path file) throws IOException {
-    return new ModelFileReader(file).read(false);
+    return ModelFileReader.read(file, ModelFileReader::parameters);
   }
 
   /** Like {@link #readForPrediction}, but a small MLP becomes a {@link HeapModel}. */
   public static PredictingModel readToServe(Path file) throws IOException {
-    return new ModelFileReader(file).readToServe();
+    return ModelFileReader.read(file, ModelFileReader::toServe);
   }
 }

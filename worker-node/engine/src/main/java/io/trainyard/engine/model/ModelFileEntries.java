@@ -1,7 +1,6 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.codec.Words;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,8 +28,8 @@ final class ModelFileEntries {
                   ModelFile.UPDATER_STATE,
                   ModelFile.FAMILIARITY,
                   ModelFile.LABELS,
-                  ModelFile.README),
-              Arrays.stream(Attachment.values()).map(Attachment::entry))
+                  ModelFile.README,
+                  ModelFile.ASSESSMENT))
           .flatMap(names -> names)
           .collect(Collectors.toUnmodifiableSet());
 

@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
@@ -33,86 +34,54 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
 
-/** Reads one untrusted model file. */
+/** Reads the entries of untrusted model files. */
 final class ModelFileReader {
   /** The provenance describes each column of a table, which can have many thousands. */
   private static final int MAX_JSON_BYTES = 16 << 20;
 
   private static final int MAX_DIRECTORY_BYTES = 1 << 16;
 
-  private final Path file;
+  private ModelFileReader() {}
 
-  ModelFileReader(Path file) {
-    this.file = file;
+  static PredictingModel toServe(ZipFile zip) throws IOException {
+    ModelProvenance provenance = provenance(zip);
+    int parameters = Math.toIntExact(layout(provenance).parameters());
+    if (!HeapModel.supports(provenance)) {
+      return forPrediction(zip);
+    }
+    List<float[]> networks = new ArrayList<>();
+    for (String entry : ModelFileEntries.coefficients(provenance)) {
+      networks.add(array(zip, entry, parameters).toArray());
+    }
+    return new HeapModel(
+        provenance, networks, TreeEntries.read(zip, provenance), familiarity(zip, provenance));
   }
 
-  TrainedModel read(boolean toLearnOn) throws IOException {
-    return withTypedErrors(zip -> read(zip, toLearnOn));
+  static ModelParameters parameters(ZipFile zip) throws IOException {
+    ModelProvenance provenance = provenance(zip);
+    int parameters = Math.toIntExact(layout(provenance).parameters());
+    List<ByteBuffer> networks = new ArrayList<>();
+    for (String entry : ModelFileEntries.coefficients(provenance)) {
+      networks.add(mapped(zip, entry, parameters));
+    }
+    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
+    return new ModelParameters(provenance, networks, trees, familiarity(zip, provenance), null);
   }
 
-  PredictingModel readToServe() throws IOException {
-    return withTypedErrors(
-        zip -> {
-          ModelProvenance provenance = provenance(zip);
-          int parameters = Math.toIntExact(layout(provenance).parameters());
-          if (!HeapModel.supports(provenance)) {
-            return read(zip, false);
-          }
-          List<float[]> networks = new ArrayList<>();
-          for (String entry : ModelFileEntries.coefficients(provenance)) {
-            networks.add(array(zip, entry, parameters).toArray());
-          }
-          return new HeapModel(
-              provenance,
-              networks,
-              TreeEntries.read(zip, provenance),
-              familiarity(zip, provenance).orElse(null));
-        });
-  }
-
-  ModelProvenance readProvenance() throws IOException {
-    return withTypedErrors(ModelFileReader::provenance);
-  }
-
-  ModelProvenance check() throws IOException {
-    return withTypedErrors(ModelFileReader::check);
-  }
-
-  ModelParameters readParameters() throws IOException {
-    return withTypedErrors(
-        zip -> {
-          ModelProvenance provenance = provenance(zip);
-          int parameters = Math.toIntExact(layout(provenance).parameters());
-          List<ByteBuffer> networks = new ArrayList<>();
-          for (String entry : ModelFileEntries.coefficients(provenance)) {
-            networks.add(mapped(zip, entry, parameters));
-          }
-          return new ModelParameters(
-              provenance,
-              networks,
-              TreeEntries.read(zip, provenance),
-              familiarity(zip, provenance).orElse(null),
-              null);
-        });
-  }
-
-  <T> Optional<T> readAttachment(Attachment attachment, Class<T> type) throws IOException {
-    return withTypedErrors(zip -> json(zip, attachment.entry(), type));
-  }
-
-  private static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {
+  static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {
     if (zip.getEntry(entry) == null) {
       return Optional.empty();
     }
     try {
       return Optional.ofNullable(Json.readStrict(text(zip, entry), type));
-    } catch (com.fasterxml.jackson.core.JacksonException e) {
+    } catch (JacksonException e) {
       throw new InvalidModelException("has an unreadable " + entry, e);
     }
   }
 
-  private static Optional<Familiarity> familiarity(ZipFile zip, ModelProvenance provenance)
+  private static @Nullable Familiarity familiarity(ZipFile zip, ModelProvenance provenance)
       throws IOException {
     Optional<Familiarity> test = json(zip, ModelFile.FAMILIARITY, Familiarity.class);
     if (test.isPresent()
@@ -120,7 +89,7 @@ final class ModelFileReader {
       throw new InvalidModelException(
           "has a " + ModelFile.FAMILIARITY + " of other items than its own");
     }
-    return test;
+    return test.orElse(null);
   }
 
   /** The values are the last bytes of the entry. */
@@ -149,12 +118,12 @@ final class ModelFileReader {
   }
 
   @FunctionalInterface
-  private interface Reading<T> {
+  interface Reading<T> {
     T read(ZipFile zip) throws IOException;
   }
 
   /** Turns every exception about the file's content into an {@link InvalidModelException}. */
-  private <T> T withTypedErrors(Reading<T> reading) throws IOException {
+  static <T> T read(Path file, Reading<T> reading) throws IOException {
     // Checked first, because ZipFile reads the whole directory into memory.
     if (ZipDirectorySize.of(file).orElse(0) > MAX_DIRECTORY_BYTES) {
       throw new InvalidModelException("has many more entries than a model");
@@ -171,7 +140,7 @@ final class ModelFileReader {
     }
   }
 
-  private static ModelProvenance check(ZipFile zip) throws IOException {
+  static ModelProvenance check(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
     NetworkLayout layout = layout(provenance);
     int parameters = Math.toIntExact(layout.parameters());
@@ -192,39 +161,17 @@ final class ModelFileReader {
     return provenance;
   }
 
-  private static TrainedModel read(ZipFile zip, boolean toLearnOn) throws IOException {
+  static TrainedModel forPrediction(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
-    Optional<Familiarity> test = familiarity(zip, provenance);
-    layout(provenance);
-    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
-    TrainedModel model = networks(zip, provenance, toLearnOn).withTrees(trees);
-    return test.map(model::with).orElse(model);
-  }
-
-  private static TrainedModel networks(ZipFile zip, ModelProvenance provenance, boolean toLearnOn)
-      throws IOException {
+    Familiarity test = familiarity(zip, provenance);
     NetworkLayout layout = layout(provenance);
+    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
     checkClasses(configuration(zip), layout, provenance);
-    if (!toLearnOn) {
-      Iterator<String> entries = ModelFileEntries.coefficients(provenance).iterator();
-      return TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()));
-    }
-    List<Network> networks = new ArrayList<>();
-    for (int i = 0; i < provenance.networkCount(); i++) {
-      networks.add(Network.initialise(layout, provenance.hyperparameters()));
-      networks.get(i).restore(state(zip, provenance, i));
-    }
-    return new TrainedModel(networks, provenance);
-  }
-
-  /** Reads what learning changes, without a network, which would take as much memory again. */
-  NetworkState readState(int network) throws IOException {
-    return withTypedErrors(
-        zip -> {
-          ModelProvenance provenance = provenance(zip);
-          checkClasses(configuration(zip), layout(provenance), provenance);
-          return state(zip, provenance, network);
-        });
+    Iterator<String> entries = ModelFileEntries.coefficients(provenance).iterator();
+    TrainedModel model =
+        TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()))
+            .withTrees(trees);
+    return test == null ? model : model.with(test);
   }
 
   private static void readInto(FloatArray parameters, ZipFile zip, String entry)
@@ -234,8 +181,10 @@ final class ModelFileReader {
     }
   }
 
-  private static NetworkState state(ZipFile zip, ModelProvenance provenance, int network)
-      throws IOException {
+  /** Reads what learning changes, without a network, which would take as much memory again. */
+  static NetworkState state(ZipFile zip, int network) throws IOException {
+    ModelProvenance provenance = provenance(zip);
+    checkClasses(configuration(zip), layout(provenance), provenance);
     Objects.checkIndex(network, provenance.networkCount());
     int parameters = Math.toIntExact(provenance.layout().parameters());
     FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
@@ -246,7 +195,7 @@ final class ModelFileReader {
     return new NetworkState(coefficients, updater, provenance.iterations(), provenance.epochs());
   }
 
-  private static ModelProvenance provenance(ZipFile zip) throws IOException {
+  static ModelProvenance provenance(ZipFile zip) throws IOException {
     byte[] json = text(zip, ModelFile.PROVENANCE);
     try {
       ModelProvenance provenance = Json.readStrict(json, ModelProvenance.class);
@@ -255,7 +204,7 @@ final class ModelFileReader {
       }
       ModelFileEntries.checkNetworks(zip, provenance);
       return provenance;
-    } catch (com.fasterxml.jackson.core.JacksonException e) {
+    } catch (JacksonException e) {
       throw new InvalidModelException("has a provenance that cannot be read", e);
     }
   }
@@ -271,7 +220,7 @@ final class ModelFileReader {
   private static JsonNode configuration(ZipFile zip) throws IOException {
     try {
       return Json.tree(text(zip, ModelFile.CONFIGURATION));
-    } catch (com.fasterxml.jackson.core.JacksonException e) {
+    } catch (JacksonException e) {
       throw new InvalidModelException("has a configuration that cannot be read", e);
     }
   }

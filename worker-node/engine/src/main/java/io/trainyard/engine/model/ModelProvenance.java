@@ -86,43 +86,36 @@ public record ModelProvenance(
     }
   }
 
-  /** Without a calibration of tags. */
-  public ModelProvenance(
+  /** For one network that has not learned yet, so that nothing is counted or calibrated. */
+  public static ModelProvenance untrained(
       ModelType model,
       String datasetId,
       boolean synthetic,
       List<Integer> itemShape,
-      int classes,
       List<String> labels,
       Hyperparameters hyperparameters,
-      int epochs,
-      int iterations,
-      SoftwareVersions versions,
-      @Nullable Preparation preparation,
-      @Nullable Double margin,
-      @Nullable Integer networks,
-      @Nullable Double temperature) {
-    this(
+      @Nullable Preparation preparation) {
+    return new ModelProvenance(
         model,
         datasetId,
         synthetic,
         itemShape,
-        classes,
+        labels.size(),
         labels,
         hyperparameters,
-        epochs,
-        iterations,
-        versions,
+        /* epochs= */ 0,
+        /* iterations= */ 0,
+        SoftwareVersions.current(),
         preparation,
-        margin,
-        networks,
-        temperature,
-        null);
+        /* margin= */ null,
+        /* networks= */ null,
+        /* temperature= */ null,
+        /* tags= */ null);
   }
 
   /** The same provenance with new hyperparameters and counts. */
   public ModelProvenance withProgress(Hyperparameters effective, int epochs, int iterations) {
-    return with(effective, epochs, iterations, networks, calibration());
+    return with(effective, epochs, iterations, preparation, networks, calibration());
   }
 
   /**
@@ -141,22 +134,7 @@ public record ModelProvenance(
   }
 
   public ModelProvenance withPreparation(Preparation completed) {
-    return new ModelProvenance(
-        model,
-        datasetId,
-        synthetic,
-        itemShape,
-        classes,
-        labels,
-        hyperparameters,
-        epochs,
-        iterations,
-        versions,
-        completed,
-        margin,
-        networks,
-        temperature,
-        tags);
+    return with(hyperparameters, epochs, iterations, completed, networks, calibration());
   }
 
   public ModelProvenance withMargin(@Nullable Double measured) {
@@ -164,11 +142,12 @@ public record ModelProvenance(
   }
 
   public ModelProvenance withNetworks(int count) {
-    return with(hyperparameters, epochs, iterations, count == 1 ? null : count, calibration());
+    Integer several = count == 1 ? null : count;
+    return with(hyperparameters, epochs, iterations, preparation, several, calibration());
   }
 
   public ModelProvenance with(Calibration fitted) {
-    return with(hyperparameters, epochs, iterations, networks, fitted);
+    return with(hyperparameters, epochs, iterations, preparation, networks, fitted);
   }
 
   public Calibration calibration() {
@@ -193,6 +172,7 @@ public record ModelProvenance(
       Hyperparameters hyperparameters,
       int epochs,
       int iterations,
+      @Nullable Preparation preparation,
       @Nullable Integer networks,
       Calibration calibration) {
     return new ModelProvenance(

@@ -48,7 +48,7 @@ public final class ModelReadme {
   public static String otherEntries(Set<String> entries) {
     boolean several = entries.contains(ModelFile.coefficients(1));
     boolean familiarity = entries.contains(ModelFile.FAMILIARITY);
-    boolean assessment = entries.contains(Attachment.ASSESSMENT.entry());
+    boolean assessment = entries.contains(ModelFile.ASSESSMENT);
     boolean trees = entries.stream().anyMatch(name -> name.startsWith("trees-"));
     if (!several && !trees && !familiarity && !assessment) {
       return "";

@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -37,8 +36,7 @@ public final class ModelWithoutItems {
     }
     StoredZipWriter zip = new StoredZipWriter(to);
     Set<String> entries = copyAllButReadme(file, provenance, zip);
-    String readme = ModelReadme.of(provenance) + ModelReadme.otherEntries(entries);
-    zip.add(ModelFile.README, out -> out.write(readme.getBytes(StandardCharsets.UTF_8)));
+    zip.add(ModelFile.README, ModelReadme.of(provenance) + ModelReadme.otherEntries(entries));
     zip.comment(id);
     zip.finish();
     return true;
@@ -50,8 +48,7 @@ public final class ModelWithoutItems {
     Map<String, byte[]> replaced = new HashMap<>();
     replaced.put(ModelFile.PROVENANCE, Json.bytes(provenance));
     assessmentOfNumbers(file, provenance)
-        .ifPresent(
-            all -> replaced.put(Attachment.ASSESSMENT.entry(), Json.bytes(all.withoutItems())));
+        .ifPresent(all -> replaced.put(ModelFile.ASSESSMENT, Json.bytes(all.withoutItems())));
     try (ZipFile model = new ZipFile(file.toFile())) {
       List<String> names =
           model.stream()
@@ -70,7 +67,7 @@ public final class ModelWithoutItems {
   private static Optional<Assessment> assessmentOfNumbers(Path file, ModelProvenance provenance)
       throws IOException {
     return ModelExports.label(provenance, null).assessmentRevealsItems()
-        ? ModelFile.readAttachment(file, Attachment.ASSESSMENT, Assessment.class)
+        ? ModelFile.readAssessment(file, Assessment.class)
         : Optional.empty();
   }
 

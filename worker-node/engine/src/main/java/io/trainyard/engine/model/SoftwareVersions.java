@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import java.util.Objects;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 
 /** The versions of the software that trained a model, with operating system and processor. */
@@ -9,14 +10,14 @@ public record SoftwareVersions(String trainyard, String dl4j, String java, Strin
   /** The versions in this process. */
   public static SoftwareVersions current() {
     return new SoftwareVersions(
-        orElse(SoftwareVersions.class.getPackage().getImplementationVersion(), "development"),
-        orElse(MultiLayerNetwork.class.getPackage().getImplementationVersion(), DL4J),
+        versionOf(SoftwareVersions.class, "development"),
+        versionOf(MultiLayerNetwork.class, DL4J),
         Runtime.version().toString(),
         System.getProperty("os.name") + " " + System.getProperty("os.arch"));
   }
 
-  @SuppressWarnings("NullAway") // classes from a folder have no version
-  private static String orElse(String version, String otherwise) {
-    return version == null ? otherwise : version;
+  /** Classes from a folder have no version. */
+  private static String versionOf(Class<?> type, String otherwise) {
+    return Objects.requireNonNullElse(type.getPackage().getImplementationVersion(), otherwise);
   }
 }

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH = 256;
+  private static final int MAX_ASSESSMENT_BYTES = 16 << 20;
 
   /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
   private static final int MAX_BATCH_NUMBERS = MAX_BATCH * 28 * 28;
@@ -29,12 +28,8 @@ public final class TrainedModel implements PredictingModel {
   private final List<Network> networks;
   private final List<AddedTrees> trees;
   private final ModelProvenance provenance;
-  private final Map<Attachment, byte[]> attachments;
+  private final byte @Nullable [] assessment;
   private final @Nullable Familiarity familiarity;
-
-  public TrainedModel(Network network, ModelProvenance provenance) {
-    this(List.of(network), provenance);
-  }
 
   /**
    * Creates a model that owns the networks.
@@ -47,15 +42,15 @@ public final class TrainedModel implements PredictingModel {
         networks,
         Collections.nCopies(networks.size(), AddedTrees.NONE),
         provenance,
-        Map.of(),
-        null);
+        /* assessment= */ null,
+        /* familiarity= */ null);
   }
 
   private TrainedModel(
       List<Network> networks,
       List<AddedTrees> trees,
       ModelProvenance provenance,
-      Map<Attachment, byte[]> attachments,
+      byte @Nullable [] assessment,
       @Nullable Familiarity familiarity) {
     if (networks.stream().map(Network::layout).distinct().count() != 1) {
       throw new IllegalArgumentException("a model has networks of one layout");
@@ -63,7 +58,7 @@ public final class TrainedModel implements PredictingModel {
     this.networks = List.copyOf(networks);
     this.trees = List.copyOf(trees);
     this.provenance = provenance.withNetworks(networks.size());
-    this.attachments = attachments;
+    this.assessment = assessment;
     this.familiarity = familiarity;
   }
 
@@ -127,7 +122,7 @@ public final class TrainedModel implements PredictingModel {
 
   /** The same networks, not copies, each with its trees. */
   public TrainedModel withTrees(List<AddedTrees> added) {
-    return new TrainedModel(networks, added, provenance, attachments, familiarity);
+    return new TrainedModel(networks, added, provenance, assessment, familiarity);
   }
 
   /** The mean answers of some of the networks, each together with its trees; not calibrated. */
@@ -143,12 +138,12 @@ public final class TrainedModel implements PredictingModel {
 
   /** The same networks, not copies, with another provenance. */
   public TrainedModel with(ModelProvenance changed) {
-    return new TrainedModel(networks, trees, changed, attachments, familiarity);
+    return new TrainedModel(networks, trees, changed, assessment, familiarity);
   }
 
   /** The same networks, not copies, with a test for unfamiliar items. */
   public TrainedModel with(Familiarity test) {
-    return new TrainedModel(networks, trees, provenance, attachments, test);
+    return new TrainedModel(networks, trees, provenance, assessment, test);
   }
 
   @Override
@@ -156,34 +151,21 @@ public final class TrainedModel implements PredictingModel {
     return familiarity;
   }
 
-  /** The same networks, not copies, with one more entry for the model's file. */
-  public TrainedModel with(Attachment attachment, byte[] json) {
-    if (json.length > Attachment.MAX_BYTES) {
-      throw new IllegalArgumentException(attachment.entry() + " has " + json.length + " bytes");
+  /** The same networks, not copies, with what the run found out about their quality. */
+  public TrainedModel withAssessment(byte[] json) {
+    if (json.length > MAX_ASSESSMENT_BYTES) {
+      throw new IllegalArgumentException(ModelFile.ASSESSMENT + " has " + json.length + " bytes");
     }
-    Map<Attachment, byte[]> more = new EnumMap<>(Attachment.class);
-    more.putAll(attachments);
-    more.put(attachment, json);
-    return new TrainedModel(networks, trees, provenance, more, familiarity);
+    return new TrainedModel(networks, trees, provenance, json, familiarity);
   }
 
-  /** In the order of the enum. */
-  Map<Attachment, byte[]> attachments() {
-    return attachments;
+  byte @Nullable [] assessment() {
+    return assessment;
   }
 
   @Override
   public ModelProvenance provenance() {
     return provenance;
-  }
-
-  /** The numbers that a network receives for an item of unsigned bytes: 0 to 1. */
-  public static float[] numbers(byte[] item) {
-    float[] numbers = new float[item.length];
-    for (int i = 0; i < numbers.length; i++) {
-      numbers[i] = (item[i] & 0xFF) * (1f / 255f);
-    }
-    return numbers;
   }
 
   /**

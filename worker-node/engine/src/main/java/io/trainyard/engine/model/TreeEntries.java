@@ -44,8 +44,7 @@ final class TreeEntries {
 
   static void write(List<AddedTrees> added, StoredZipWriter zip) throws IOException {
     for (Map.Entry<String, Trees> entry : of(added).entrySet()) {
-      byte[] bytes = entry.getValue().bytes();
-      zip.add(entry.getKey(), out -> out.write(bytes));
+      zip.add(entry.getKey(), entry.getValue().bytes());
     }
   }
 

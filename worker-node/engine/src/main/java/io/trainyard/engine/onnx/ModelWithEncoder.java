@@ -47,9 +47,8 @@ public final class ModelWithEncoder {
             .over(OnnxReadme.templates(provenance, null, inputs));
     StoredZipWriter zip = new StoredZipWriter(to);
     Set<String> entries = ModelWithoutItems.copyAllButReadme(modelFile, provenance, zip);
-    OnnxPackage.add(
-        zip, "README.md", templates.fill("encoder-readme.md") + ModelReadme.otherEntries(entries));
-    OnnxPackage.add(zip, "Classify.java", templates.fill("Classify.java"));
+    zip.add("README.md", templates.fill("encoder-readme.md") + ModelReadme.otherEntries(entries));
+    zip.add("Classify.java", templates.fill("Classify.java"));
     zip.add("encoder.onnx", encoder::writeTo);
     OnnxPackage.addFilesOfPrograms(zip, inputs, tokenizer);
     zip.finish();

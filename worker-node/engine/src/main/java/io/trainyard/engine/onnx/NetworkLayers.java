@@ -53,15 +53,14 @@ final class NetworkLayers {
     String tensor = items;
     for (int i = 0; i < network.getConfs().size(); i++) {
       if (network.getInputPreProcess(i) instanceof CnnToFeedForwardPreProcessor) {
-        tensor = graph.add("Flatten", List.of(tensor));
+        tensor = graph.apply("Flatten", tensor);
       }
       Layer layer = network.getConf(i).getLayer();
       if (layer instanceof LSTM
           && i > 0
           && network.getConf(i - 1).getLayer() instanceof Convolution1DLayer) {
         // Convolutions have the steps last, and ONNX's LSTM wants them first.
-        tensor =
-            graph.add("Transpose", List.of(tensor), OnnxAttribute.of("perm", new long[] {2, 0, 1}));
+        tensor = graph.transpose(tensor, 2, 0, 1);
       }
       tensor =
           layer instanceof Upsampling2D copies
@@ -115,14 +114,13 @@ final class NetworkLayers {
   /** Puts copies of each column side by side. */
   private String repeated(String input, long columns, int copies) {
     long[] sources = LongStream.range(0, columns * copies).map(i -> i / copies).toArray();
-    return graph.add(
-        "Gather", List.of(input, graph.integers(sources)), OnnxAttribute.of("axis", 1));
+    return graph.columns(input, sources);
   }
 
   private String scaled(ElementWiseMultiplicationLayer layer, String input) {
     int size = (int) layer.getNOut();
-    String product = graph.add("Mul", List.of(input, graph.floats(List.of(size), next(size))));
-    return graph.add("Add", List.of(product, graph.floats(List.of(size), next(size))));
+    String product = graph.apply("Mul", input, graph.floats(List.of(size), next(size)));
+    return graph.apply("Add", product, graph.floats(List.of(size), next(size)));
   }
 
   private String dense(FeedForwardLayer layer, String input) {
@@ -154,8 +152,7 @@ final class NetworkLayers {
     int kernel = layer.getKernelSize()[0];
     String biases = graph.floats(List.of(out), next(out));
     String stored = graph.floats(List.of(kernel, in, out), next(kernel * in * out));
-    String weights =
-        graph.add("Transpose", List.of(stored), OnnxAttribute.of("perm", new long[] {2, 1, 0}));
+    String weights = graph.transpose(stored, 2, 1, 0);
     return graph.add(
         "Conv",
         List.of(input, weights, biases),
@@ -165,14 +162,14 @@ final class NetworkLayers {
   /** Takes steps x items x numbers and gives items x units. */
   private String unitsAfterLastStep(LSTM layer, String input) {
     String last = graph.addForSecondOutput("LSTM", recurrent(layer, input), size(layer));
-    return graph.add("Reshape", List.of(last, graph.integers(-1, layer.getNOut())));
+    return graph.reshape(last, -1, layer.getNOut());
   }
 
   /** Takes steps x items x numbers and gives steps x items x units. */
   private String unitsAfterEachStep(LSTM layer, String input) {
     String all = graph.add("LSTM", recurrent(layer, input), size(layer));
     // ONNX gives steps x directions x items x units, and a 0 keeps the number of steps.
-    return graph.add("Reshape", List.of(all, graph.integers(0, -1, layer.getNOut())));
+    return graph.reshape(all, 0, -1, layer.getNOut());
   }
 
   private static AttributeProto size(LSTM layer) {
@@ -206,7 +203,7 @@ final class NetworkLayers {
     IActivation activation = layer.getActivationFn();
     return activation instanceof ActivationIdentity
         ? input
-        : graph.add(operator(activation), List.of(input));
+        : graph.apply(operator(activation), input);
   }
 
   private static String operator(IActivation activation) {

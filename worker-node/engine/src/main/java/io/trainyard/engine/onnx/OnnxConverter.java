@@ -16,7 +16,6 @@ import io.trainyard.engine.targets.TemperatureScaling;
 import io.trainyard.engine.trees.OnnxTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,11 +37,11 @@ final class OnnxConverter {
     String items = inputs.addTo(graph, weights);
     String answers =
         calibrated(
-            graph, meanAnswers(graph, model, NetworkOrder.add(graph, layout, items)), provenance);
+            graph, meanAnswers(graph, model, inNetworkOrder(graph, layout, items)), provenance);
     ModelExports.label(provenance, model.threshold()).addOutputs(graph, answers);
     Familiarity test = model.familiarity();
     if (test != null) {
-      String rows = graph.add("Flatten", List.of(items));
+      String rows = graph.apply("Flatten", items);
       graph.output(
           Remarks.UNFAMILIAR,
           test.addTo(graph, rows, provenance.kind().columns()),
@@ -50,6 +49,19 @@ final class OnnxConverter {
           List.of());
     }
     return graph.toModel(provenance.versions().trainyard(), metadata(provenance));
+  }
+
+  private static String inNetworkOrder(OnnxGraph graph, NetworkLayout layout, String items) {
+    List<Integer> shape = layout.networkShape();
+    return switch (layout.architecture().inputFormat()) {
+      case FLAT -> graph.apply("Flatten", items);
+      case CHANNELS_BY_STEPS -> items;
+      case CHANNELS_FIRST ->
+          graph.transpose(
+              graph.reshape(items, -1, shape.get(1), shape.get(2), shape.get(0)), 0, 3, 1, 2);
+      case ROWS_AS_STEPS ->
+          graph.transpose(graph.reshape(items, -1, shape.get(1), shape.get(0)), 1, 0, 2);
+    };
   }
 
   private static String meanAnswers(OnnxGraph graph, ModelParameters model, String items) {
@@ -69,14 +81,9 @@ final class OnnxConverter {
     if (temperature == null) {
       return answers;
     }
-    String positive =
-        graph.add(
-            "Max", List.of(answers, graph.floats(List.of(), TemperatureScaling.MIN_PROBABILITY)));
-    String sums = graph.add("Log", List.of(positive));
-    return graph.add(
-        "Softmax",
-        List.of(
-            graph.add("Div", List.of(sums, graph.floats(List.of(), temperature.floatValue())))));
+    String positive = graph.apply("Max", answers, graph.number(TemperatureScaling.MIN_PROBABILITY));
+    String sums = graph.apply("Log", positive);
+    return graph.apply("Softmax", graph.apply("Div", sums, graph.number(temperature.floatValue())));
   }
 
   /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */
@@ -91,12 +98,8 @@ final class OnnxConverter {
   /** The class names in the order of the probabilities, and where the model comes from. */
   private static Map<String, String> metadata(ModelProvenance provenance) {
     Map<String, String> metadata = new LinkedHashMap<>();
-    metadata.put("labels", json(provenance.labels()));
+    metadata.put("labels", Json.text(provenance.labels()));
     metadata.put("dataset", provenance.datasetId());
     return metadata;
-  }
-
-  private static String json(Object value) {
-    return new String(Json.bytes(value), StandardCharsets.UTF_8);
   }
 }

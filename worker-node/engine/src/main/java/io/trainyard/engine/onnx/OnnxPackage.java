@@ -14,7 +14,6 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,9 +48,9 @@ public final class OnnxPackage {
     Map<String, Path> tokenizer = tokenizer(model.provenance(), weights);
     StoredZipWriter zip = new StoredZipWriter(to);
     zip.add("model.onnx", graph::writeTo);
-    add(zip, "README.md", templates.fill("onnx-readme.md"));
+    zip.add("README.md", templates.fill("onnx-readme.md"));
     for (String program : List.of("classify.py", "classify.mjs", "Classify.java")) {
-      add(zip, program, templates.fill(program));
+      zip.add(program, templates.fill(program));
     }
     addFilesOfPrograms(zip, inputs, tokenizer);
     zip.finish();
@@ -71,12 +70,7 @@ public final class OnnxPackage {
       zip.add(file.getKey(), out -> Files.copy(file.getValue(), out));
     }
     for (Map.Entry<String, String> file : inputs.files().entrySet()) {
-      add(zip, file.getKey(), file.getValue());
+      zip.add(file.getKey(), file.getValue());
     }
-  }
-
-  static void add(StoredZipWriter zip, String name, String text) throws IOException {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    zip.add(name, out -> out.write(bytes));
   }
 }

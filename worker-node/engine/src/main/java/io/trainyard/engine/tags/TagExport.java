@@ -2,7 +2,6 @@ package io.trainyard.engine.tags;
 
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.targets.Calibration;
@@ -20,25 +19,23 @@ public record TagExport(List<String> labels, Calibration calibration) implements
   public void addOutputs(OnnxGraph graph, String answers) {
     String probabilities = calibration.tags() == null ? answers : calibrated(graph, answers);
     String given =
-        graph.add("GreaterOrEqual", List.of(probabilities, each(graph, PlattScaling::threshold)));
-    String ones =
-        graph.add("Cast", List.of(given), OnnxAttribute.of("to", TensorType.INT64.number()));
+        graph.apply("GreaterOrEqual", probabilities, each(graph, PlattScaling::threshold));
+    String ones = graph.cast(given, TensorType.INT64);
     String numbers = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
     String names = graph.texts(Stream.concat(Stream.of(""), labels.stream()).toList());
-    String tags = graph.add("Gather", List.of(names, graph.add("Mul", List.of(ones, numbers))));
+    String tags = graph.apply("Gather", names, graph.apply("Mul", ones, numbers));
     graph.output("tags", tags, TensorType.STRING, List.of(labels.size()));
     graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));
   }
 
   private String calibrated(OnnxGraph graph, String answers) {
-    String least = graph.floats(List.of(), PlattScaling.MIN_PROBABILITY);
-    String most = graph.floats(List.of(), 1 - PlattScaling.MIN_PROBABILITY);
-    String has = graph.add("Clip", List.of(answers, least, most));
-    String lacks = graph.add("Sub", List.of(graph.floats(List.of(), 1), has));
-    String odds = graph.add("Log", List.of(graph.add("Div", List.of(has, lacks))));
-    String sloped = graph.add("Mul", List.of(odds, each(graph, PlattScaling::slope)));
-    return graph.add(
-        "Sigmoid", List.of(graph.add("Add", List.of(sloped, each(graph, PlattScaling::offset)))));
+    String least = graph.number(PlattScaling.MIN_PROBABILITY);
+    String most = graph.number(1 - PlattScaling.MIN_PROBABILITY);
+    String has = graph.apply("Clip", answers, least, most);
+    String lacks = graph.apply("Sub", graph.number(1), has);
+    String odds = graph.apply("Log", graph.apply("Div", has, lacks));
+    String sloped = graph.apply("Mul", odds, each(graph, PlattScaling::slope));
+    return graph.apply("Sigmoid", graph.apply("Add", sloped, each(graph, PlattScaling::offset)));
   }
 
   private String each(OnnxGraph graph, Function<PlattScaling, Float> part) {
@@ -46,7 +43,7 @@ public record TagExport(List<String> labels, Calibration calibration) implements
     for (int tag = 0; tag < values.length; tag++) {
       values[tag] = part.apply(calibration.scaleOf(tag));
     }
-    return graph.floats(List.of(values.length), values);
+    return graph.row(values);
   }
 
   @Override

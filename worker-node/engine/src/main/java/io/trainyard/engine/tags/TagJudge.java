@@ -174,7 +174,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < 0.1
+    return heldOutError - learnedError < LEAST_OVERFITTING
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING_TAGS.with(

@@ -13,7 +13,6 @@ import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.PlattScaling;
-import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.targets.Target;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -166,9 +165,7 @@ public record Tags(int outputs) implements Target {
     List<JudgedAnswer> answers =
         heldOut.stream()
             .filter(one -> one.split() == Split.TEST)
-            .map(
-                one ->
-                    judge.judge(new Position(Split.TEST, one.index()), one.label(), one.answer()))
+            .map(one -> judge.judge(one.position(), one.label(), one.answer()))
             .toList();
     return answers.isEmpty() ? test.score() : judge.estimate(answers, answers.size()).score();
   }

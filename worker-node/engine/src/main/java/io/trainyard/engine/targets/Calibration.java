@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record Calibration(
     @Nullable Double temperature, @Nullable Double margin, @Nullable List<PlattScaling> tags) {
 
-  public static final Calibration NONE = new Calibration(null, null, null);
+  public static final Calibration NONE =
+      new Calibration(/* temperature= */ null, /* margin= */ null, /* tags= */ null);
 
   /** Turns the mean answer of the networks into that of the model. */
   public float[] apply(float[] answer) {

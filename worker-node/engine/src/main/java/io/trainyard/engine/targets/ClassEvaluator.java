@@ -4,7 +4,6 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Counts which class the network takes each item for. Not thread-safe. */
 final class ClassEvaluator implements Evaluator {
@@ -36,9 +35,7 @@ final class ClassEvaluator implements Evaluator {
       right += confusion[i][i];
     }
     List<List<Integer>> rows =
-        Arrays.stream(confusion)
-            .map(row -> Arrays.stream(row).boxed().collect(Collectors.toList()))
-            .collect(Collectors.toList());
+        Arrays.stream(confusion).map(row -> Arrays.stream(row).boxed().toList()).toList();
     return new EvaluationResult(
         items,
         ScoreMetric.ACCURACY.of(items == 0 ? 0 : (double) right / items),

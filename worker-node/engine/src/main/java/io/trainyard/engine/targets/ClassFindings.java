@@ -53,12 +53,7 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
         .filter(one -> isRare(one) && isMissed(one))
-        .filter(
-            one ->
-                threshold != null
-                    || Interval.ofShare((double) one.correct() / one.items(), (double) one.items())
-                            .high()
-                        < estimate.value())
+        .filter(one -> threshold != null || isClearlyBelow(one, estimate))
         .max(Comparator.comparingLong(one -> one.items() - one.correct()))
         .map(
             one ->
@@ -72,6 +67,11 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
                         values)
                     : FindingCode.THRESHOLD_WOULD_HELP.with(
                         Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
+  }
+
+  private static boolean isClearlyBelow(ClassFigures one, Estimate overall) {
+    double recall = (double) one.correct() / one.items();
+    return Interval.ofShare(recall, (double) one.items()).high() < overall.value();
   }
 
   /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */
@@ -103,7 +103,8 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
 
   private static Optional<Finding> confused(
       ClassFigures one, ClassFigures other, int confusions, int mistakes) {
-    return 5L * confusions < one.items() + other.items()
+    boolean underAFifth = 5L * confusions < one.items() + other.items();
+    return underAFifth
         ? Optional.empty()
         : Optional.of(
             FindingCode.CLASSES_CONFUSED.with(

@@ -124,7 +124,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < 0.1
+    return heldOutError - learnedError < LEAST_OVERFITTING
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING.with(

@@ -38,6 +38,10 @@ public record HeldOutAnswer(
             .toList());
   }
 
+  public Position position() {
+    return new Position(split, index);
+  }
+
   public HeldOutAnswer withMembers(float[] mean, List<float[]> parts) {
     return new HeldOutAnswer(split, index, label, mean, fold, parts);
   }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * methods with a default are extras that a kind need not offer. Immutable.
  */
 public interface Judge {
+  /** A smaller difference between the shares of right answers is not worth a finding. */
+  double LEAST_OVERFITTING = 0.1;
+
   /**
    * What the mean of several networks gains on one item.
    *

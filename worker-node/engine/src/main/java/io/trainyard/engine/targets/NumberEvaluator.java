@@ -76,8 +76,9 @@ final class NumberEvaluator implements Evaluator {
   }
 
   /**
-   * Split conformal prediction: a new residual is below the k-th of n with probability k / (n + 1).
-   * Fewer than nine cannot reach 0.9, so they are taken as normally distributed.
+   * Split conformal prediction (Lei et al., 2018): a new residual is below the k-th of n with
+   * probability k / (n + 1). Fewer than nine cannot reach 0.9, so they are taken as normally
+   * distributed.
    */
   private static double margin(double[] sorted) {
     int count = sorted.length;

@@ -1,8 +1,8 @@
 package io.trainyard.engine.targets;
 
 /**
- * The calibration of one tag: the model's log odds are {@code slope} times those of its networks
- * plus {@code offset}.
+ * The calibration of one tag (Platt, 1999): the model's log odds are {@code slope} times those of
+ * its networks plus {@code offset}.
  *
  * @param threshold the calibrated probability from which the tag is given
  */

@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the curves of a model with two classes from the probabilities of the second one. */
+/**
+ * The ROC and precision-recall curves and the proposed threshold of a model with two classes, from
+ * the probabilities of the second one.
+ */
 final class RocAnalysis {
 
   private static final int STEPS = 100;

@@ -1,6 +1,6 @@
 package io.trainyard.engine.targets;
 
-/** Makes probabilities more or less sure, as dividing the sums before the softmax would. */
+/** Makes probabilities more or less confident, as dividing the logits would (Guo et al., 2017). */
 public final class TemperatureScaling {
 
   public static final double LOWEST = 0.1;

@@ -8,16 +8,12 @@ import io.trainyard.engine.train.parallel.Round;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 
-/** Trains networks. Thread-safe; a training runs on the calling thread. */
-public final class Trainer {
-  private final LongSupplier ticker;
-
-  /**
-   * @param ticker monotonic nanoseconds, such as {@code System::nanoTime}
-   */
-  public Trainer(LongSupplier ticker) {
-    this.ticker = ticker;
-  }
+/**
+ * Trains networks. Thread-safe; a training runs on the calling thread.
+ *
+ * @param ticker monotonic nanoseconds, such as {@code System::nanoTime}
+ */
+public record Trainer(LongSupplier ticker) {
 
   /**
    * Trains for the remaining epochs, validates after each, and tests at the end.

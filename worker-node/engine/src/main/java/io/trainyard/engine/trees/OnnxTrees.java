@@ -47,7 +47,7 @@ public final class OnnxTrees {
   }
 
   private static String times(OnnxGraph graph, String answers, float weight) {
-    return graph.add("Mul", List.of(answers, graph.floats(List.of(), weight)));
+    return graph.apply("Mul", answers, graph.number(weight));
   }
 
   private String add(OnnxGraph graph, String items) {
@@ -72,13 +72,13 @@ public final class OnnxTrees {
             OnnxAttribute.of("target_ids", each(targets, i -> i % outputs)),
             OnnxAttribute.ofFloats(
                 "target_weights", targets, i -> number(leaves[i / outputs], 1 + i % outputs)));
-    return trees.hasSoftmax() ? graph.add("Softmax", List.of(sums)) : sums;
+    return trees.hasSoftmax() ? graph.apply("Softmax", sums) : sums;
   }
 
   private String withMeans(OnnxGraph graph, String items) {
     List<String> parts = new ArrayList<>(List.of(items));
     trees.means().forEach(at -> parts.add(mean(graph, items, at)));
-    return parts.size() == 1 ? items : graph.add("Concat", parts, OnnxAttribute.of("axis", 1));
+    return parts.size() == 1 ? items : graph.concat(1, parts);
   }
 
   private String mean(OnnxGraph graph, String items, int at) {
@@ -88,9 +88,8 @@ public final class OnnxTrees {
       factors[i] = trees.number(at + 2 + i);
     }
     String end = graph.integers(first + factors.length);
-    String values =
-        graph.add("Slice", List.of(items, graph.integers(first), end, graph.integers(1)));
-    return graph.add("MatMul", List.of(values, graph.floats(List.of(factors.length, 1), factors)));
+    String values = graph.apply("Slice", items, graph.integers(first), end, graph.integers(1));
+    return graph.apply("MatMul", values, graph.floats(List.of(factors.length, 1), factors));
   }
 
   private List<String> modes() {

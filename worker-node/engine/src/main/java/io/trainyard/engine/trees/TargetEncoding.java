@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Target encoding: for each value of a category, how far the mean of one output is from that of all
- * rows. A tree could otherwise split off only one value at a time.
+ * Target encoding (Micci-Barreca, 2001): for each value of a category, how far the mean of one
+ * output is from that of all rows. A tree could otherwise split off only one value at a time.
  */
 final class TargetEncoding {
   /** A value counts as if it also had at most so many average rows. */
@@ -42,8 +42,8 @@ final class TargetEncoding {
   }
 
   /**
-   * Empirical Bayes (Micci-Barreca, 2001): the variance within values over that between them. Where
-   * a store decides the label, two of its rows tell more than the mean of all.
+   * Empirical Bayes: the variance within values over that between them. Where a store decides the
+   * label, two of its rows tell more than the mean of all.
    */
   private double smoothing(double[] deviations) {
     double all = Arrays.stream(deviations).map(one -> one * one).average().orElseThrow();

@@ -8,8 +8,8 @@ import ml.dmlc.xgboost4j.java.XGBoostJNI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in the memory of XGBoost, and the trees that grow on them. It calls the library's C API,
- * because its class Booster needs Kryo and Hadoop. For one thread.
+ * Rows in the memory of XGBoost (Chen and Guestrin, 2016), and the trees that grow on them. It
+ * calls the library's C API, because its class Booster needs Kryo and Hadoop. For one thread.
  */
 public final class XgBoost implements AutoCloseable {
   private static final @Nullable LoadFailure FAILURE = load();

@@ -63,7 +63,8 @@ record AssessedTraining(
             () -> {});
     FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
     long before = cpuTime();
-    Assessment assessment = Assessor.assess(training, curve).orElseThrow().assessment();
+    Assessment assessment =
+        Assessor.assess(training, curve, DataChanges.NONE).orElseThrow().assessment();
     return new AssessedTraining(
         training, assessment, (double) (cpuTime() - before) / trained, finished.test());
   }

@@ -192,6 +192,7 @@ final class AssessmentBenchmark {
             embeddings ? null : table.preparation(),
             null,
             null,
+            null,
             null);
     Function<String, SplitData> data =
         splits.andThen(items -> AssessedTraining.split(items, model));

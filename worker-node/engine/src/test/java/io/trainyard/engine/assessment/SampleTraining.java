@@ -142,6 +142,7 @@ final class SampleTraining {
         preparation,
         null,
         null,
+        null,
         null);
   }
 

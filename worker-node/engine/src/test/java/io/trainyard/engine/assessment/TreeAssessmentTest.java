@@ -176,7 +176,10 @@ class TreeAssessmentTest {
           new FinishedTraining(alone, with.job(), answers.toList(), () -> {});
 
       assertThat(
-              Assessor.assess(without, new ValidationCurve()).orElseThrow().assessment().findings())
+              Assessor.assess(without, new ValidationCurve(), DataChanges.NONE)
+                  .orElseThrow()
+                  .assessment()
+                  .findings())
           .extracting(Finding::code)
           .startsWith("WITHOUT_TREES");
       assertThat(run.assessment().findings())

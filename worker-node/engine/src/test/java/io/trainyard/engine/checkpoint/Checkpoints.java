@@ -5,6 +5,7 @@ import io.trainyard.engine.model.TrainedModel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /** Opens checkpoints for tests. */
 public final class Checkpoints {
@@ -24,6 +25,6 @@ public final class Checkpoints {
         Network.initialise(
             checkpoint.provenance().layout(), checkpoint.provenance().hyperparameters());
     network.restore(checkpoint.state().network());
-    return new TrainedModel(network, checkpoint.provenance());
+    return new TrainedModel(List.of(network), checkpoint.provenance());
   }
 }

@@ -117,7 +117,7 @@ class RecordedNetworksTest {
                 List::of,
                 (phase, training, asked) -> false);
     return new TrainedModel(
-        ((TrainingOutcome.Finished) outcome).network(), RecordedRun.provenance(job));
+        List.of(((TrainingOutcome.Finished) outcome).network()), RecordedRun.provenance(job));
   }
 
   private static float[] answer(TrainedModel model) {

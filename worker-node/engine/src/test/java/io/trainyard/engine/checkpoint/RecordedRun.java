@@ -102,6 +102,7 @@ final class RecordedRun {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.model.TestModels;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -42,7 +42,7 @@ public final class SampleItems {
   }
 
   public static ItemContent pictureItem(ItemShape shape, int seed) {
-    return ItemContent.of(TrainedModel.numbers(picture(shape, seed)));
+    return ItemContent.of(TestModels.numbers(picture(shape, seed)));
   }
 
   /** A table with nothing but columns of texts. */

@@ -68,9 +68,9 @@ class ChosenNetworksTest {
     Network whole = Network.initialise(provenance.layout(), chosen);
     learn(whole, 0, 3);
     Path file = folder.resolve("model.zip");
-    TestModels.write(new TrainedModel(whole, provenance), file);
+    TestModels.write(new TrainedModel(List.of(whole), provenance), file);
 
-    Network read = ModelFile.read(file).network();
+    Network read = TestModels.readWithState(file).network();
 
     assertThat(ModelFile.check(file)).isEqualTo(provenance);
     learn(whole, 3, 6);
@@ -86,7 +86,7 @@ class ChosenNetworksTest {
     Network network = Network.initialise(provenance.layout(), chosen);
     learn(network, 0, 3);
     Path file = folder.resolve("model.zip");
-    TestModels.write(new TrainedModel(network, provenance), file);
+    TestModels.write(new TrainedModel(List.of(network), provenance), file);
 
     MultiLayerNetwork plain = ModelSerializer.restoreMultiLayerNetwork(file.toFile(), true);
 
@@ -124,6 +124,7 @@ class ChosenNetworksTest {
         0,
         3,
         SoftwareVersions.current(),
+        null,
         null,
         null,
         null,

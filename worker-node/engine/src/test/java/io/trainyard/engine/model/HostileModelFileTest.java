@@ -39,7 +39,7 @@ class HostileModelFileTest {
 
   @Test
   void acceptsTheUnchangedFile() throws IOException {
-    assertThat(ModelFile.read(write()).provenance().iterations()).isEqualTo(3);
+    assertThat(TestModels.readWithState(write()).provenance().iterations()).isEqualTo(3);
   }
 
   @Test
@@ -78,7 +78,8 @@ class HostileModelFileTest {
     System.arraycopy(bytes.toByteArray(), 0, coefficients, 0, bytes.size());
     entries.put("coefficients.bin", coefficients);
 
-    assertThatThrownBy(() -> ModelFile.read(write())).isInstanceOf(InvalidModelException.class);
+    assertThatThrownBy(() -> TestModels.readWithState(write()))
+        .isInstanceOf(InvalidModelException.class);
     assertThat(Trap.sprung).isFalse();
   }
 
@@ -155,7 +156,7 @@ class HostileModelFileTest {
   void rejectsFilesThatAreNotZips() throws IOException {
     Path file = Files.writeString(folder.resolve("no.zip"), "not a zip at all");
 
-    assertThatThrownBy(() -> ModelFile.read(file))
+    assertThatThrownBy(() -> TestModels.readWithState(file))
         .isInstanceOf(InvalidModelException.class)
         .hasMessageContaining("not a zip file");
   }
@@ -171,7 +172,7 @@ class HostileModelFileTest {
   }
 
   private void assertRejected(String words) {
-    assertThatThrownBy(() -> ModelFile.read(write()))
+    assertThatThrownBy(() -> TestModels.readWithState(write()))
         .isInstanceOf(InvalidModelException.class)
         .hasMessageContaining(words);
   }

@@ -28,7 +28,7 @@ class ModelFileTest {
     Path file = folder.resolve("model.zip");
 
     TestModels.write(model, file);
-    TrainedModel read = ModelFile.read(file);
+    TrainedModel read = TestModels.readWithState(file);
 
     List<byte[]> items = List.of(new byte[784], item(1), item(2));
     assertThat(TestModels.predict(read, items)).isDeepEqualTo(TestModels.predict(model, items));
@@ -80,7 +80,7 @@ class ModelFileTest {
       network.learn(batch);
     }
     network.epochDone();
-    return new TrainedModel(network, provenance(type));
+    return new TrainedModel(List.of(network), provenance(type));
   }
 
   static ModelProvenance provenance(ModelType type) {
@@ -95,6 +95,7 @@ class ModelFileTest {
         1,
         3,
         SoftwareVersions.current(),
+        null,
         null,
         null,
         null,

@@ -55,6 +55,7 @@ class ModelProvenanceTest {
             preparation,
             null,
             null,
+            null,
             null);
 
     assertThatIllegalArgumentException().isThrownBy(provenance::layout);

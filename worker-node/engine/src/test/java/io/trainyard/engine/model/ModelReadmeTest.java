@@ -304,9 +304,10 @@ class ModelReadmeTest {
             preparation,
             null,
             null,
+            null,
             null);
     return new TrainedModel(
-        Network.initialise(provenance.layout(), provenance.hyperparameters()), provenance);
+        List.of(Network.initialise(provenance.layout(), provenance.hyperparameters())), provenance);
   }
 
   private static void assertPrediction(String said, float[] expected) {

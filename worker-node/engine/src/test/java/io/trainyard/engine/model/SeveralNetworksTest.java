@@ -33,7 +33,9 @@ class SeveralNetworksTest {
     double[] alone =
         model.networks().stream()
             .mapToDouble(
-                one -> TestModels.predict(new TrainedModel(one, model.provenance()), ITEMS)[1][4])
+                one ->
+                    TestModels.predict(new TrainedModel(List.of(one), model.provenance()), ITEMS)[
+                        1][4])
             .toArray();
 
     assertThat(alone).doesNotHaveDuplicates();
@@ -47,7 +49,7 @@ class SeveralNetworksTest {
     Path file = written(calibrated);
 
     assertThat(ModelFile.check(file).networkCount()).isEqualTo(3);
-    assertThat(TestModels.predict(ModelFile.read(file), ITEMS))
+    assertThat(TestModels.predict(TestModels.readWithState(file), ITEMS))
         .isDeepEqualTo(TestModels.predict(calibrated, ITEMS));
     assertThat(TestModels.predict(ModelFile.readForPrediction(file), ITEMS))
         .isDeepEqualTo(TestModels.predict(calibrated, ITEMS));
@@ -77,17 +79,13 @@ class SeveralNetworksTest {
   }
 
   @Test
-  void carriesAnAttachment() throws IOException {
-    assertThat(ModelFile.readAttachment(written(model), Attachment.ASSESSMENT, Note.class))
-        .isEmpty();
+  void carriesAnAssessment() throws IOException {
+    assertThat(ModelFile.readAssessment(written(model), Note.class)).isEmpty();
 
-    Path file =
-        written(
-            model.with(Attachment.ASSESSMENT, "{\"items\":7}".getBytes(StandardCharsets.UTF_8)));
+    Path file = written(model.withAssessment("{\"items\":7}".getBytes(StandardCharsets.UTF_8)));
 
-    assertThat(ModelFile.readAttachment(file, Attachment.ASSESSMENT, Note.class))
-        .contains(new Note(7));
-    assertThatThrownBy(() -> ModelFile.readAttachment(file, Attachment.ASSESSMENT, String[].class))
+    assertThat(ModelFile.readAssessment(file, Note.class)).contains(new Note(7));
+    assertThatThrownBy(() -> ModelFile.readAssessment(file, String[].class))
         .hasMessage("The model file has an unreadable assessment.json.");
   }
 

@@ -13,12 +13,30 @@ public final class TestModels {
 
   /** The answers for items of unsigned bytes. */
   public static float[][] predict(TrainedModel model, List<byte[]> items) {
-    return model.predictNumbers(items.stream().map(TrainedModel::numbers).toList());
+    return model.predictNumbers(items.stream().map(TestModels::numbers).toList());
   }
 
   public static void write(TrainedModel model, Path file) throws IOException {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       ModelFile.write(model, out);
     }
+  }
+
+  /** The numbers that a network receives for an item of unsigned bytes: 0 to 1. */
+  public static float[] numbers(byte[] item) {
+    float[] numbers = new float[item.length];
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = (item[i] & 0xFF) * (1f / 255f);
+    }
+    return numbers;
+  }
+
+  /** A model with all that its file has, so that it can go on learning. */
+  public static TrainedModel readWithState(Path file) throws IOException {
+    TrainedModel model = ModelFile.readForPrediction(file);
+    for (int i = 0; i < model.networks().size(); i++) {
+      model.networks().get(i).restore(ModelFile.readState(file, i));
+    }
+    return model;
   }
 }

@@ -18,7 +18,7 @@ import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
-import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.model.TestModels;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -141,7 +141,7 @@ class CalibratedExportTest {
   @Test
   void marksPicturesLikeAPrediction() throws Exception {
     List<float[]> training =
-        Stream.generate(() -> TrainedModel.numbers(picture(3))).limit(80).toList();
+        Stream.generate(() -> TestModels.numbers(picture(3))).limit(80).toList();
     CalibratedModel model =
         CalibratedModel.of(
             ModelType.LSTM,
@@ -157,7 +157,7 @@ class CalibratedExportTest {
     boolean[] marks =
         model.assertGraphAgrees(
             null,
-            pictures.stream().map(TrainedModel::numbers).toList(),
+            pictures.stream().map(TestModels::numbers).toList(),
             Map.of(
                 "pictures",
                 OnnxTensor.createTensor(

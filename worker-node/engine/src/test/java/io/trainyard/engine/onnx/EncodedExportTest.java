@@ -15,7 +15,6 @@ import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.Prototypes;
-import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.table.export.ColumnInputs;
 import java.io.OutputStream;
@@ -111,7 +110,7 @@ class EncodedExportTest {
     ExampleRuns.unpack(download, folder);
     sample.writeTextsIntoPrograms(folder);
     assertJavaAnswers(sample, "\\.jar$");
-    assertThat(ModelFile.read(stored).provenance().embedding())
+    assertThat(TestModels.readWithState(stored).provenance().embedding())
         .isEqualTo(sample.model().provenance().embedding());
   }
 

@@ -26,6 +26,7 @@ import io.trainyard.engine.encoder.SampleItems;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ExampleRowCode;
 import io.trainyard.engine.targets.Calibration;
@@ -69,7 +70,7 @@ record EncodedSample(
     return new EncodedSample(
         model(encoder.key(), shape, preparation),
         preparation,
-        ItemContent.of(TrainedModel.numbers(item)),
+        ItemContent.of(TestModels.numbers(item)),
         List.of("photo.png"));
   }
 

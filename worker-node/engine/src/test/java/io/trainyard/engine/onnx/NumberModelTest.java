@@ -95,7 +95,10 @@ class NumberModelTest {
             });
     model =
         ModelCalibrator.addTo(
-            new TrainedModel(finished.network(), submitted), job, finished.heldOut(), () -> {});
+            new TrainedModel(List.of(finished.network()), submitted),
+            job,
+            finished.heldOut(),
+            () -> {});
   }
 
   private void save(RunningTraining training) {

@@ -110,7 +110,8 @@ class RecordingModelsTest {
     TrainingJob job =
         TrainingJob.of(
             layout, settings, CalibratedModel.split(layout.itemShape(), items), others, others);
-    return ModelCalibrator.addTo(new TrainedModel(network, provenance), job, List.of(), () -> {});
+    return ModelCalibrator.addTo(
+        new TrainedModel(List.of(network), provenance), job, List.of(), () -> {});
   }
 
   private CalibratedModel stored(ModelType type) throws IOException {

@@ -96,7 +96,7 @@ class TabularRecipeTest {
       TrainingJob.of(submitted.layout(), SETTINGS, rows(600, 1), rows(150, 2), rows(300, 3));
   private final TrainingOutcome.Finished finished = train(job, new TrainingListener() {});
   private final TrainedModel model =
-      new TrainedModel(finished.network(), submitted.withMargin(finished.margin()));
+      new TrainedModel(List.of(finished.network()), submitted.withMargin(finished.margin()));
 
   TabularRecipeTest() throws IOException {}
 

@@ -23,6 +23,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
@@ -113,7 +114,8 @@ class TagModelTest {
     Assessment assessment =
         Assessor.assess(
                 new FinishedTraining(model, job, finished.heldOut(), () -> {}),
-                new ValidationCurve())
+                new ValidationCurve(),
+                DataChanges.NONE)
             .orElseThrow()
             .assessment();
 

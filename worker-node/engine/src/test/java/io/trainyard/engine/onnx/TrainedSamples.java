@@ -56,7 +56,7 @@ final class TrainedSamples {
       network.learn(batch);
     }
     return new TrainedModel(
-        network, provenance(type, shape, classes, preparation, hyperparameters));
+        List.of(network), provenance(type, shape, classes, preparation, hyperparameters));
   }
 
   static ModelParameters parameters(TrainedModel model) {
@@ -108,6 +108,7 @@ final class TrainedSamples {
         ITERATIONS,
         SoftwareVersions.current(),
         preparation,
+        null,
         null,
         null,
         null);

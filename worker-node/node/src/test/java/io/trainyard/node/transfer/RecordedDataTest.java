@@ -73,7 +73,7 @@ class RecordedDataTest {
     String id = ModelResolver.modelId(clusters.here.scenario.run(RUN));
     Path model = folder.resolve("model.zip");
     Files.write(model, Objects.requireNonNull(clusters.storeHere.blobs.get(id)));
-    assertThat(ModelFile.read(model).provenance().iterations()).isEqualTo(10);
+    assertThat(ModelFile.readForPrediction(model).provenance().iterations()).isEqualTo(10);
   }
 
   /** The next version could misread a kind of event that no recording contains. */

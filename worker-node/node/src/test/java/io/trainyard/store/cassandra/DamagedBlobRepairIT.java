@@ -140,9 +140,7 @@ class DamagedBlobRepairIT {
   private long rightCopies(String id) {
     return session.replicasOf(id).stream()
         .map(node -> new BlobPartTable(session).readFrom(node, id, 0).get(1))
-        .filter(
-            part ->
-                part != null && part.bytes().equals(BlobPartTable.sliceOf(noise(seedOf(id)), 1)))
+        .filter(part -> part != null && part.bytes().equals(secondPart(noise(seedOf(id)))))
         .count();
   }
 
@@ -313,5 +311,10 @@ class DamagedBlobRepairIT {
     assertThat(rightCopies(id)).isEqualTo(2);
     store.verify(id);
     assertThat(store.find(id).orElseThrow().isDamaged()).isFalse();
+  }
+
+  private static ByteBuffer secondPart(ByteBuffer stored) {
+    int from = BlobPartTable.PART_BYTES;
+    return stored.slice(stored.position() + from, Math.min(from, stored.remaining() - from));
   }
 }

@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,17 +74,14 @@ public final class BlobStore {
   private Optional<BlobRecord> reuse(String id, Map<String, String> attributes) {
     Optional<BlobRecord> known = storage.findQuickly(id).filter(BlobRecord::isReusable);
     known.ifPresent(blob -> presentCounter.increment());
-    return known.map(blob -> storage.writeRecord(blob.storedAgain(now(), attributes)));
+    return known.map(blob -> storage.writeRecord(blob.storedAgain(clock.instant(), attributes)));
   }
 
   private BlobRecord newRecord(
       String id, BlobKind kind, long raw, long stored, Map<String, String> attributes) {
     int parts = BlobRecord.countParts(stored);
-    return new BlobRecord(id, kind, kind.codec(), raw, stored, parts, false, now(), attributes);
-  }
-
-  private Instant now() {
-    return clock.instant();
+    return new BlobRecord(
+        id, kind, kind.codec(), raw, stored, parts, false, clock.instant(), attributes);
   }
 
   private BlobRecord write(BlobRecord blob, BlobContent stored) {

@@ -59,12 +59,6 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
     this.session = session;
   }
 
-  static ByteBuffer sliceOf(ByteBuffer stored, int part) {
-    int from = part * PART_BYTES;
-    int size = Math.min(PART_BYTES, stored.remaining() - from);
-    return stored.slice(stored.position() + from, size);
-  }
-
   /** Writes parts while their bytes are made, and waits; true if a quorum has each of them. */
   boolean write(String id, BlobContent content) throws IOException {
     PartWriter writer = writer(id);
@@ -199,11 +193,7 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
   /** Ids of all blobs that have parts, read from a quorum. Slow: it scans the bytes, too. */
   @Override
   public List<String> ids() {
-    return TokenSlices.readAll(
-            (from, to) ->
-                session.readWithQuorum(
-                    session.bind(SELECT_IDS, from, to).setPageSize(IDS_PER_PAGE)))
-        .stream()
+    return TokenSlices.readAll(session, SELECT_IDS, IDS_PER_PAGE)
         .map(row -> Objects.requireNonNull(row.getString("blob_id")))
         .toList();
   }

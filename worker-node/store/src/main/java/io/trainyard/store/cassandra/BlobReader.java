@@ -24,14 +24,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the parts of a blob, checks them and joins them. Blocking. Safe for use by any thread. */
-final class BlobReader {
-  private final BlobPartTable partTable;
-  private final DamagedBlobRepair repair;
-
-  BlobReader(BlobPartTable partTable, DamagedBlobRepair repair) {
-    this.partTable = partTable;
-    this.repair = repair;
-  }
+record BlobReader(BlobPartTable partTable, DamagedBlobRepair repair) {
 
   /**
    * Returns all stored bytes; throws CorruptBlobException if a part is damaged or missing.

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The table of blobs with one small row for each. Safe for use by any thread. */
-final class BlobTable implements BlobRecords {
+record BlobTable(CassandraSession session) implements BlobRecords {
   private static final String INSERT =
       "INSERT INTO trainyard.blobs (id, kind, codec, raw_bytes, stored_bytes, parts,"
           + " under_replicated, stored_at, attributes) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
@@ -37,15 +37,9 @@ final class BlobTable implements BlobRecords {
   private static final String DELETE_AT =
       "DELETE FROM trainyard.blobs USING TIMESTAMP ? WHERE id = ?";
 
-  private final CassandraSession session;
-
-  BlobTable(CassandraSession session) {
-    this.session = session;
-  }
-
   /** Writes the row; returns false if no quorum acknowledged it. */
   boolean write(BlobRecord blob) {
-    return CassandraSession.await(session.write(session.bind(INSERT, values(blob))));
+    return session.writeAndWait(INSERT, values(blob));
   }
 
   private static Object[] values(BlobRecord blob) {
@@ -102,7 +96,7 @@ final class BlobTable implements BlobRecords {
   }
 
   QuorumResult<Optional<BlobRecord>> find(String id) {
-    QuorumResult<List<Row>> result = CassandraSession.await(session.read(session.bind(SELECT, id)));
+    QuorumResult<List<Row>> result = session.readAndWait(SELECT, id);
     return new QuorumResult<>(
         first(result.value()).map(TimestampedBlobRecord::blob), result.quorum());
   }
@@ -120,9 +114,7 @@ final class BlobTable implements BlobRecords {
   /** Reads all rows, which are small, from a quorum; throws without one. */
   @Override
   public List<TimestampedBlobRecord> allWithQuorum() {
-    return TokenSlices.readAll(
-            (from, to) -> session.readWithQuorum(session.bind(SELECT_SLICE, from, to)))
-        .stream()
+    return TokenSlices.readAll(session, SELECT_SLICE, CassandraSession.ROWS_PER_PAGE)
         .flatMap(row -> fromRow(row).stream())
         .toList();
   }

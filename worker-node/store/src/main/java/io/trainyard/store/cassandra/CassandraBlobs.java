@@ -19,13 +19,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Blobs in parts of a table, with a replica on each Cassandra node that keeps one. */
 public final class CassandraBlobs implements BlobStorage {
+  private static final Logger log = LoggerFactory.getLogger(CassandraBlobs.class);
   private static final SlowStoreRetry RETRY = SlowStoreRetry.REAL_TIME;
 
   private final CassandraSession session;
@@ -40,8 +44,8 @@ public final class CassandraBlobs implements BlobStorage {
     this.blobTable = new BlobTable(session);
     this.partTable = new BlobPartTable(session);
     this.repairMarks = new RepairMarks(session);
-    LostBlobRecorder lostBlobs = new LostBlobRecorder(blobTable, repairMarks, clock);
-    this.repair = new DamagedBlobRepair(partTable, lostBlobs::recordLoss, meters);
+
+    this.repair = new DamagedBlobRepair(partTable, id -> recordLoss(id, clock.instant()), meters);
     this.reader = new BlobReader(partTable, repair);
   }
 
@@ -134,6 +138,19 @@ public final class CassandraBlobs implements BlobStorage {
   /** Repairs a blob of any size, whose parts can be read afterwards. */
   IntactBlob repairReplicas(String id) {
     return repair.repair(find(id).orElseThrow(() -> new CorruptBlobException(id, "it is gone")));
+  }
+
+  /** Makes the next put() write the bytes again, and the master report the blob as lost. */
+  private void recordLoss(String id, Instant now) {
+    try {
+      repairMarks.add(RepairMarks.Kind.LOST, id);
+      blobTable.findWithQuorum(id).ifPresent(row -> blobTable.markDamaged(row, now));
+    } catch (TrainyardException e) {
+      log.atWarn()
+          .addKeyValue("blob", id)
+          .setCause(e)
+          .log("The loss of a blob could not be recorded");
+    }
   }
 
   @Override

@@ -78,8 +78,7 @@ public final class CassandraDatasets implements DatasetTable {
   /** The datasets that the reachable nodes know. */
   @Override
   public Listing list() {
-    QuorumResult<List<Row>> result =
-        CassandraSession.await(session.read(session.bind(SELECT, PARTITION)));
+    QuorumResult<List<Row>> result = session.readAndWait(SELECT, PARTITION);
     return new Listing(toDatasetRows(result.value()), result.quorum());
   }
 
@@ -127,6 +126,6 @@ public final class CassandraDatasets implements DatasetTable {
 
   @Override
   public void remove(String id) {
-    CassandraSession.await(session.write(session.bind(DELETE, PARTITION, id)));
+    session.writeAndWait(DELETE, PARTITION, id);
   }
 }

@@ -86,17 +86,13 @@ public record CassandraEmbeddings(CassandraSession session) implements Embedding
 
   @Override
   public List<String> chunkIds() {
-    return TokenSlices.readAll(
-            (from, to) ->
-                session.readWithQuorum(
-                    session.bind(SELECT_CHUNKS, from, to).setPageSize(CHUNKS_PER_PAGE)))
-        .stream()
+    return TokenSlices.readAll(session, SELECT_CHUNKS, CHUNKS_PER_PAGE)
         .map(row -> Objects.requireNonNull(row.getString("chunk_id")))
         .toList();
   }
 
   @Override
   public void delete(String chunkId) {
-    CassandraSession.await(session.write(session.bind(DELETE, chunkId)));
+    session.writeAndWait(DELETE, chunkId);
   }
 }

@@ -57,7 +57,6 @@ public final class CassandraHistory implements HistoryTable {
       "SELECT line FROM trainyard.run_logs WHERE run_id = ?";
   private static final String SELECT_RUNS =
       "SELECT DISTINCT run_id FROM trainyard.%s WHERE token(run_id) > ? AND token(run_id) <= ?";
-  private static final int ROWS_PER_PAGE = 1_000;
 
   /** Rows of one run that one request writes. */
   private static final int ROWS_PER_BATCH = 50;
@@ -129,7 +128,7 @@ public final class CassandraHistory implements HistoryTable {
   @Override
   public void forEachLine(String runId, Consumer<String> action) {
     session.forEachWithQuorum(
-        session.bind(SELECT_ALL_LOGS, runId).setPageSize(ROWS_PER_PAGE),
+        session.bind(SELECT_ALL_LOGS, runId).setPageSize(CassandraSession.ROWS_PER_PAGE),
         row -> action.accept(text(row)));
   }
 
@@ -137,18 +136,14 @@ public final class CassandraHistory implements HistoryTable {
   public Set<String> runIds() {
     return Stream.of("run_metrics", "run_logs")
         .map(SELECT_RUNS::formatted)
-        .flatMap(
-            query ->
-                TokenSlices.readAll(
-                    (from, to) -> session.readWithQuorum(session.bind(query, from, to)))
-                    .stream())
+        .flatMap(query -> TokenSlices.readAll(session, query, CassandraSession.ROWS_PER_PAGE))
         .map(CassandraHistory::text)
         .collect(Collectors.toSet());
   }
 
   @Override
   public Optional<byte[]> sample(String runId) {
-    return CassandraSession.await(session.read(session.bind(SELECT_SAMPLE, runId))).value().stream()
+    return session.readAndWait(SELECT_SAMPLE, runId).value().stream()
         .findFirst()
         .map(row -> row.getByteBuffer("sample"))
         .map(Checksums::toArray);
@@ -156,13 +151,12 @@ public final class CassandraHistory implements HistoryTable {
 
   @Override
   public void storeSample(String runId, byte[] sample) {
-    CassandraSession.await(
-        session.write(session.bind(INSERT_SAMPLE, runId, ByteBuffer.wrap(sample))));
+    session.writeAndWait(INSERT_SAMPLE, runId, ByteBuffer.wrap(sample));
   }
 
   @Override
   public void deleteSample(String runId) {
-    CassandraSession.await(session.write(session.bind(DELETE_SAMPLE, runId)));
+    session.writeAndWait(DELETE_SAMPLE, runId);
   }
 
   @Override

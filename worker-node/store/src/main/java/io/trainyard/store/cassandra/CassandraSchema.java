@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * each table is derived from its name, so that two masters that create it at once create the same
  * one.
  */
-public final class CassandraSchema {
+public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   public static final String KEYSPACE = "trainyard";
 
   private static final Logger log = LoggerFactory.getLogger(CassandraSchema.class);
@@ -52,14 +52,6 @@ public final class CassandraSchema {
   private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE (\\w+) ([^;]+);");
-
-  private final CqlSession session;
-  private final CassandraSettings settings;
-
-  public CassandraSchema(CqlSession session, CassandraSettings settings) {
-    this.session = session;
-    this.settings = settings;
-  }
 
   /** The columns and keys of each table, by its name. */
   static Map<String, String> tables() {

@@ -10,19 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks whether lost blobs were stored again or deleted. Blocking; one thread uses it. */
-final class LostBlobCheck {
-  private final BlobTable blobTable;
-  private final RepairMarks repairMarks;
-  private final BlobReferences references;
-  private final int replicas;
-
-  LostBlobCheck(
-      BlobTable blobTable, RepairMarks repairMarks, BlobReferences references, int replicas) {
-    this.blobTable = blobTable;
-    this.repairMarks = repairMarks;
-    this.references = references;
-    this.replicas = replicas;
-  }
+record LostBlobCheck(
+    BlobTable blobTable, RepairMarks repairMarks, BlobReferences references, int replicas) {
 
   /**
    * Whether the blob is no longer lost. Then removes its mark, and marks datasets again that could

@@ -14,18 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the parts of a blob from a quorum to all of its replicas, a few at a time, because a model
  * or checkpoint may be larger than the heap. Blocking.
+ *
+ * @param repair repairs the damaged replicas of a blob; throws if none is intact
  */
-final class MissingPartCopier {
-  private final PartReplicas nodes;
-  private final Function<String, IntactBlob> repair;
-
-  /**
-   * @param repair repairs the damaged replicas of a blob; throws if none is intact
-   */
-  MissingPartCopier(PartReplicas nodes, Function<String, IntactBlob> repair) {
-    this.nodes = nodes;
-    this.repair = repair;
-  }
+record MissingPartCopier(PartReplicas nodes, Function<String, IntactBlob> repair) {
 
   /** Checks the whole blob before it writes anything, because it could spread damaged bytes. */
   void copyToAllReplicas(BlobRecord blob) {

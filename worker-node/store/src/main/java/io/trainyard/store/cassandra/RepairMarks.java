@@ -4,7 +4,6 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.trainyard.store.cassandra.session.CassandraRingState;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -12,7 +11,7 @@ import java.util.Objects;
  * Marks for blobs and datasets that need repair: written while a node was down, or lost. They are
  * in a small table, so that nobody needs to scan the blobs. Blocking. Safe for use by any thread.
  */
-public final class RepairMarks {
+public record RepairMarks(CassandraSession session) {
   private static final String PARTITION = "all";
 
   /** Limit on the marks that are read; a read of a few thousand short rows is still small. */
@@ -29,8 +28,6 @@ public final class RepairMarks {
       "DELETE FROM trainyard.under_replicated USING TIMESTAMP ?"
           + " WHERE yard = ? AND kind = ? AND id = ?";
 
-  private final CassandraSession session;
-
   /** What a mark refers to, and why. */
   public enum Kind {
     /** An under-replicated blob. */
@@ -44,31 +41,23 @@ public final class RepairMarks {
   /** A mark. If it is set again later, that is another mark. */
   record Mark(Kind kind, String id, long writtenAt) {}
 
-  public RepairMarks(CassandraSession session) {
-    this.session = session;
-  }
-
   public void add(Kind kind, String id) {
-    CassandraSession.await(session.write(session.bind(INSERT, PARTITION, kind.name(), id)));
+    session.writeAndWait(INSERT, PARTITION, kind.name(), id);
   }
 
   /** The marks that the reachable nodes know. */
   QuorumResult<List<Mark>> list() {
-    QuorumResult<List<Row>> rows =
-        CassandraSession.await(session.read(session.bind(SELECT, PARTITION)));
+    QuorumResult<List<Row>> rows = session.readAndWait(SELECT, PARTITION);
     return new QuorumResult<>(toMarks(rows.value()), rows.quorum());
   }
 
   private static List<Mark> toMarks(List<Row> rows) {
-    List<Mark> marks = new ArrayList<>();
-    for (Row row : rows) {
-      marks.add(
-          new Mark(
-              Kind.valueOf(Objects.requireNonNull(row.getString("kind"))),
-              Objects.requireNonNull(row.getString("id")),
-              row.getLong("written_at")));
-    }
-    return marks;
+    return rows.stream().map(RepairMarks::toMark).toList();
+  }
+
+  private static Mark toMark(Row row) {
+    Kind kind = Kind.valueOf(Objects.requireNonNull(row.getString("kind")));
+    return new Mark(kind, Objects.requireNonNull(row.getString("id")), row.getLong("written_at"));
   }
 
   /** All marks. If nodes are down, reads them from one node to answer soon. */

@@ -1,9 +1,9 @@
 package io.trainyard.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import java.util.List;
-import java.util.function.BiFunction;
+import io.trainyard.store.cassandra.session.CassandraSession;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads a whole table in slices of the token ring. A deleted blob leaves a tombstone for ten days,
@@ -16,14 +16,11 @@ final class TokenSlices {
 
   private TokenSlices() {}
 
-  /**
-   * @param query reads the rows whose Murmur3 token is above the first and not above the second
-   */
-  static List<Row> readAll(BiFunction<Long, Long, List<Row>> query) {
+  /** The query takes the rows whose Murmur3 token is above one value and not above a second. */
+  static Stream<Row> readAll(CassandraSession session, String query, int rowsPerPage) {
     return IntStream.range(0, COUNT)
-        .mapToObj(slice -> query.apply(start(slice), start(slice + 1)))
-        .flatMap(List::stream)
-        .toList();
+        .mapToObj(slice -> session.bind(query, start(slice), start(slice + 1)))
+        .flatMap(slice -> session.readWithQuorum(slice.setPageSize(rowsPerPage)).stream());
   }
 
   /** No key has the lowest token. */

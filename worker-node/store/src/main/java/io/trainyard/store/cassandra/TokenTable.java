@@ -28,19 +28,19 @@ public record TokenTable(CassandraSession session) implements TokenStore {
 
   @Override
   public void add(String hash, TokenView token) {
-    CassandraSession.await(session.write(session.bind(ADD, Json.text(token), PARTITION, hash)));
+    session.writeAndWait(ADD, Json.text(token), PARTITION, hash);
   }
 
   @Override
   public void revoke(String hash) {
-    CassandraSession.await(session.write(session.bind(REVOKE, PARTITION, hash)));
+    session.writeAndWait(REVOKE, PARTITION, hash);
   }
 
   @Override
   public Content read() {
     Map<String, TokenView> valid = new HashMap<>();
     Set<String> revoked = new HashSet<>();
-    for (Row row : CassandraSession.await(session.read(session.bind(SELECT, PARTITION))).value()) {
+    for (Row row : session.readAndWait(SELECT, PARTITION).value()) {
       String hash = Objects.requireNonNull(row.getString("hash"));
       String description = row.getString("description");
       if (row.getBoolean("revoked") || description == null) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -71,6 +72,15 @@ final class Database implements AutoCloseable {
     } catch (SQLException | IOException e) {
       throw failure(e);
     }
+  }
+
+  <T> List<T> query(String query, Sql.RowReader<T> reader, Object... values) {
+    return read(sql -> sql.query(query, reader, values));
+  }
+
+  /** A transaction of one statement. */
+  void update(Durability durability, String statement, Object... values) {
+    change(durability, sql -> sql.update(statement, values));
   }
 
   /** A connection that the caller closes. */

@@ -21,15 +21,13 @@ record SqliteBlobRecords(Database database) implements BlobRecords {
   private static final String SELECT = "SELECT record, written_at FROM blobs";
 
   void write(BlobRecord blob) {
-    database.change(
+    database.update(
         Durability.AT_ONCE,
-        sql ->
-            sql.update(
-                "REPLACE INTO blobs VALUES (?, ?, ?, ?)",
-                blob.id(),
-                StoredRecord.textOf(blob),
-                blob.isDamaged(),
-                TimestampedBlobRecord.toMicros(Instant.now())));
+        "REPLACE INTO blobs VALUES (?, ?, ?, ?)",
+        blob.id(),
+        StoredRecord.textOf(blob),
+        blob.isDamaged(),
+        TimestampedBlobRecord.toMicros(Instant.now()));
   }
 
   @Override
@@ -43,12 +41,12 @@ record SqliteBlobRecords(Database database) implements BlobRecords {
 
   @Override
   public List<TimestampedBlobRecord> allWithQuorum() {
-    return database.read(sql -> sql.query(SELECT, SqliteBlobRecords::fromRow));
+    return database.query(SELECT, SqliteBlobRecords::fromRow);
   }
 
   /** The blobs that were found damaged, and not stored again since. */
   List<TimestampedBlobRecord> damaged() {
-    return database.read(sql -> sql.query(SELECT + " WHERE damaged", SqliteBlobRecords::fromRow));
+    return database.query(SELECT + " WHERE damaged", SqliteBlobRecords::fromRow);
   }
 
   private static TimestampedBlobRecord fromRow(ResultSet row) throws SQLException {
@@ -86,9 +84,8 @@ record SqliteBlobRecords(Database database) implements BlobRecords {
   /** Synced, because a record that came back after a power cut would lack its file. */
   @Override
   public void deleteWrittenUntil(String id, long time) {
-    database.change(
-        Durability.AT_ONCE,
-        sql -> sql.update("DELETE FROM blobs WHERE id = ? AND written_at <= ?", id, time));
+    database.update(
+        Durability.AT_ONCE, "DELETE FROM blobs WHERE id = ? AND written_at <= ?", id, time);
   }
 
   /** The stored format, which must not follow changes of {@link BlobRecord}. */

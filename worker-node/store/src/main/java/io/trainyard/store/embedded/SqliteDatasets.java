@@ -44,15 +44,13 @@ record SqliteDatasets(Database database) implements DatasetTable {
   /** Sorted by id, as in Cassandra. */
   @Override
   public List<DatasetRow> allWithQuorum() {
-    return database.read(
-        sql ->
-            sql.query(
-                "SELECT description, (SELECT json_group_array(source) FROM dataset_sources s"
-                    + " WHERE s.id = d.id) FROM datasets d ORDER BY id",
-                row ->
-                    new DatasetRow(
-                        StoredJson.read(row.getString(1), DatasetView.class),
-                        Set.of(StoredJson.read(row.getString(2), String[].class)))));
+    return database.query(
+        "SELECT description, (SELECT json_group_array(source) FROM dataset_sources s"
+            + " WHERE s.id = d.id) FROM datasets d ORDER BY id",
+        row ->
+            new DatasetRow(
+                StoredJson.read(row.getString(1), DatasetView.class),
+                Set.of(StoredJson.read(row.getString(2), String[].class))));
   }
 
   @Override

@@ -12,18 +12,16 @@ import java.util.Optional;
 record SqliteEmbeddings(Database database) implements EmbeddingRows {
   @Override
   public void write(EmbeddingKey key, Stored row) {
-    database.change(
+    database.update(
         Durability.LATER,
-        sql ->
-            sql.update(
-                "REPLACE INTO embeddings VALUES (?, ?, ?, ?, ?, ?, ?)",
-                key.chunkId(),
-                key.embedding(),
-                key.firstItem(),
-                key.items(),
-                row.worker(),
-                row.crc32c(),
-                Checksums.toArray(row.bytes())));
+        "REPLACE INTO embeddings VALUES (?, ?, ?, ?, ?, ?, ?)",
+        key.chunkId(),
+        key.embedding(),
+        key.firstItem(),
+        key.items(),
+        row.worker(),
+        row.crc32c(),
+        Checksums.toArray(row.bytes()));
   }
 
   @Override
@@ -47,23 +45,19 @@ record SqliteEmbeddings(Database database) implements EmbeddingRows {
 
   @Override
   public List<EmbeddingKey> keysOf(String chunkId) {
-    return database.read(
-        sql ->
-            sql.query(
-                "SELECT embedding, first_item, items FROM embeddings WHERE chunk_id = ?",
-                row -> new EmbeddingKey(chunkId, row.getString(1), row.getInt(2), row.getInt(3)),
-                chunkId));
+    return database.query(
+        "SELECT embedding, first_item, items FROM embeddings WHERE chunk_id = ?",
+        row -> new EmbeddingKey(chunkId, row.getString(1), row.getInt(2), row.getInt(3)),
+        chunkId);
   }
 
   @Override
   public List<String> chunkIds() {
-    return database.read(
-        sql -> sql.query("SELECT DISTINCT chunk_id FROM embeddings", row -> row.getString(1)));
+    return database.query("SELECT DISTINCT chunk_id FROM embeddings", row -> row.getString(1));
   }
 
   @Override
   public void delete(String chunkId) {
-    database.change(
-        Durability.LATER, sql -> sql.update("DELETE FROM embeddings WHERE chunk_id = ?", chunkId));
+    database.update(Durability.LATER, "DELETE FROM embeddings WHERE chunk_id = ?", chunkId);
   }
 }

@@ -99,22 +99,18 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   /** In pages, because SQLite cannot reuse its write-ahead log while a query is open. */
   private List<Line> after(String runId, Line last) {
-    return database.read(
-        sql ->
-            sql.query(
-                "SELECT attempt, sequence, node_id, at, line FROM run_logs"
-                    + " WHERE run_id = ?1 AND (attempt, sequence) <= (?2, ?3)"
-                    + " AND ((attempt, sequence) < (?2, ?3) OR (node_id, at) > (?4, ?5))"
-                    + NEWEST_FIRST
-                    + " LIMIT 1000",
-                r ->
-                    new Line(
-                        r.getInt(1), r.getLong(2), r.getString(3), r.getLong(4), r.getString(5)),
-                runId,
-                last.attempt,
-                last.sequence,
-                last.node,
-                last.at));
+    return database.query(
+        "SELECT attempt, sequence, node_id, at, line FROM run_logs"
+            + " WHERE run_id = ?1 AND (attempt, sequence) <= (?2, ?3)"
+            + " AND ((attempt, sequence) < (?2, ?3) OR (node_id, at) > (?4, ?5))"
+            + NEWEST_FIRST
+            + " LIMIT 1000",
+        r -> new Line(r.getInt(1), r.getLong(2), r.getString(3), r.getLong(4), r.getString(5)),
+        runId,
+        last.attempt,
+        last.sequence,
+        last.node,
+        last.at);
   }
 
   @Override
@@ -129,9 +125,8 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   @Override
   public void storeSample(String runId, byte[] sample) {
-    database.change(
-        Durability.LATER,
-        sql -> sql.update("REPLACE INTO run_metric_samples VALUES (?, ?)", runId, sample));
+    database.update(
+        Durability.LATER, "REPLACE INTO run_metric_samples VALUES (?, ?)", runId, sample);
   }
 
   @Override
@@ -160,6 +155,6 @@ record SqliteHistory(Database database) implements HistoryTable {
   }
 
   private List<String> texts(String query, Object... values) {
-    return database.read(sql -> sql.query(query, row -> row.getString(1), values));
+    return database.query(query, row -> row.getString(1), values);
   }
 }

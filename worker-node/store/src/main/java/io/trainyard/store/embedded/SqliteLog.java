@@ -49,8 +49,7 @@ final class SqliteLog implements RecordLog, AutoCloseable {
     this.table = new RecordTable(database);
     this.watcher = new LogWatcher(table);
     this.clock = clock;
-    this.id =
-        database.read(sql -> sql.query("SELECT id FROM identity", row -> row.getString(1))).get(0);
+    this.id = database.query("SELECT id FROM identity", row -> row.getString(1)).get(0);
   }
 
   @Override

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 record SqliteTokens(Database database) implements TokenStore {
   @Override
   public void add(String hash, TokenView token) {
-    write(
+    database.update(
+        Durability.AT_ONCE,
         "INSERT INTO predict_tokens VALUES (?1, ?2, 0) ON CONFLICT DO UPDATE SET description = ?2",
         hash,
         Json.text(token));
@@ -23,11 +24,7 @@ record SqliteTokens(Database database) implements TokenStore {
 
   @Override
   public void revoke(String hash) {
-    write("REPLACE INTO predict_tokens VALUES (?, NULL, 1)", hash);
-  }
-
-  private void write(String statement, Object... values) {
-    database.change(Durability.AT_ONCE, sql -> sql.update(statement, values));
+    database.update(Durability.AT_ONCE, "REPLACE INTO predict_tokens VALUES (?, NULL, 1)", hash);
   }
 
   @Override
@@ -35,11 +32,9 @@ record SqliteTokens(Database database) implements TokenStore {
     Map<String, TokenView> valid = new HashMap<>();
     Set<String> revoked = new HashSet<>();
     for (Row row :
-        database.read(
-            sql ->
-                sql.query(
-                    "SELECT hash, description, revoked FROM predict_tokens",
-                    r -> new Row(r.getString(1), r.getString(2), r.getBoolean(3))))) {
+        database.query(
+            "SELECT hash, description, revoked FROM predict_tokens",
+            r -> new Row(r.getString(1), r.getString(2), r.getBoolean(3)))) {
       if (row.revoked) {
         revoked.add(row.hash);
       } else {

@@ -64,7 +64,8 @@ final class KafkaRestorer implements LogRestorer {
     if (offset == 0) {
       return;
     }
-    NewRecord filler = new NewRecord(partition, null, null, null);
+    NewRecord filler =
+        new NewRecord(partition, /* key= */ null, /* header= */ null, /* value= */ null);
     for (long from = ends.getOrDefault(partition, 0L); from < offset; from += FILLERS_PER_FLUSH) {
       LongStream offsets = LongStream.range(from, Math.min(offset, from + FILLERS_PER_FLUSH));
       append(offsets.mapToObj(at -> new LogRecord(at, 0, filler)).toList());

@@ -36,8 +36,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads Kafka's status once, with one deadline for all requests. For one thread. */
-final class KafkaStatusQuery {
+/**
+ * Reads Kafka's status once, with one deadline for all requests. For one thread.
+ *
+ * @param knownBrokers how many the cluster has at least; Kafka does not list stopped ones
+ * @param deadline by {@link System#nanoTime}
+ */
+record KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaStatusQuery.class);
   private static final Duration TIMEOUT = Duration.ofMillis(4_500);
 
@@ -46,20 +51,6 @@ final class KafkaStatusQuery {
     static Fault of(String words, ReasonCode code, Object... values) {
       return new Fault(words, CodedReason.of(code, values));
     }
-  }
-
-  private final Admin admin;
-  private final int knownBrokers;
-  private final long deadline;
-
-  /**
-   * @param knownBrokers how many the cluster has at least; Kafka does not list stopped ones
-   * @param deadline by {@link System#nanoTime}
-   */
-  KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
-    this.knownBrokers = knownBrokers;
-    this.admin = admin;
-    this.deadline = deadline;
   }
 
   /** Reports an outage as DOWN. Blocks up to 4.5 s. */

@@ -31,26 +31,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates missing topics as {@link Topics} describes them, and checks existing ones without
  * changing them. Several nodes may do so at the same time.
+ *
+ * @param expectedBrokers the cluster's size; topics are created once all brokers are up
+ * @param expectedCluster Kafka's id of the only cluster that may be used; empty for any
  */
-public final class TopicSetup {
+public record TopicSetup(Admin admin, int expectedBrokers, Optional<String> expectedCluster) {
   private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
   private static final int MAX_REPLICAS = 3;
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
-
-  private final Admin admin;
-  private final int expectedBrokers;
-  private final Optional<String> expectedCluster;
-
-  /**
-   * @param expectedBrokers the cluster's size; topics are created once all brokers are up
-   * @param expectedCluster Kafka's id of the only cluster that may be used; empty for any
-   */
-  public TopicSetup(Admin admin, int expectedBrokers, Optional<String> expectedCluster) {
-    this.admin = admin;
-    this.expectedBrokers = expectedBrokers;
-    this.expectedCluster = expectedCluster;
-  }
 
   /**
    * Blocks until all topics exist.

@@ -15,16 +15,7 @@ import java.util.function.Consumer;
  * Copies all data into empty stores, then reads both sides again and compares them. It deletes
  * nothing in the source. No node may use either side meanwhile.
  */
-public final class StoreCopy {
-  private final Stores from;
-  private final Stores to;
-  private final MoveListener listener;
-
-  public StoreCopy(Stores from, Stores to, MoveListener listener) {
-    this.from = from;
-    this.to = to;
-    this.listener = listener;
-  }
+public record StoreCopy(Stores from, Stores to, MoveListener listener) {
 
   /** Returns if the copy is whole and on the disk. Otherwise, discard the target. */
   public void run() {

@@ -19,19 +19,16 @@ public record ClassExport(List<String> labels, @Nullable Double threshold) imple
   public void addOutputs(OnnxGraph graph, String answers) {
     String chosen =
         threshold == null ? mostProbable(graph, answers) : byThreshold(graph, answers, threshold);
-    String label = graph.add("Gather", List.of(graph.texts(labels), chosen));
+    String label = graph.apply("Gather", graph.texts(labels), chosen);
     graph.output("label", label, TensorType.STRING, List.of());
     graph.output("probabilities", answers, TensorType.FLOAT, List.of(labels.size()));
   }
 
   private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {
-    String second =
-        graph.add("Gather", List.of(probabilities, graph.integers(1)), OnnxAttribute.of("axis", 1));
-    String reached =
-        graph.add("GreaterOrEqual", List.of(second, graph.floats(List.of(), (float) threshold)));
-    String classes =
-        graph.add("Cast", List.of(reached), OnnxAttribute.of("to", TensorType.INT64.number()));
-    return graph.add("Reshape", List.of(classes, graph.integers(-1)));
+    String second = graph.columns(probabilities, 1);
+    String reached = graph.apply("GreaterOrEqual", second, graph.number(threshold));
+    String classes = graph.cast(reached, TensorType.INT64);
+    return graph.reshape(classes, -1);
   }
 
   private static String mostProbable(OnnxGraph graph, String probabilities) {

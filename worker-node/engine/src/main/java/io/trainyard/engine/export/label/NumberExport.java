@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.util.List;
@@ -15,8 +14,7 @@ public record NumberExport(String name, NumberLabel.Targets targets, double marg
     implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String answers) {
-    String wide =
-        graph.add("Cast", List.of(answers), OnnxAttribute.of("to", TensorType.DOUBLE.number()));
+    String wide = graph.cast(answers, TensorType.DOUBLE);
     String centre = limited(graph, wide);
     double[] shifts = {0, -margin, margin};
     for (int i = 0; i < shifts.length; i++) {
@@ -33,11 +31,11 @@ public record NumberExport(String name, NumberLabel.Targets targets, double marg
   private String value(OnnxGraph graph, String target) {
     String x = with(graph, "Add", with(graph, "Mul", target, targets.deviation()), targets.mean());
     Double offset = targets.logOffset();
-    return offset == null ? x : with(graph, "Sub", graph.add("Exp", List.of(x)), offset);
+    return offset == null ? x : with(graph, "Sub", graph.apply("Exp", x), offset);
   }
 
   private static String with(OnnxGraph graph, String operator, String tensor, double number) {
-    return graph.add(operator, List.of(tensor, graph.doubles(number)));
+    return graph.apply(operator, tensor, graph.doubles(number));
   }
 
   @Override

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.ToDoubleFunction;
 
-/** Nelder and Mead's search for the minimum of a function of a few numbers. */
+/** The simplex search of Nelder and Mead (1965) for the minimum of a function of a few numbers. */
 final class NelderMead {
   private static final int ROUNDS_PER_NUMBER = 25;
 

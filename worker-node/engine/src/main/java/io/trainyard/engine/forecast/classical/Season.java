@@ -47,7 +47,8 @@ final class Season {
     double[] effects = new double[length];
     double mostExplained = 0;
     for (int reach : REACHES) {
-      if (8 * reach > length) {
+      boolean blursTheSeason = 8 * reach > length;
+      if (blursTheSeason) {
         break;
       }
       double[] fromOthers = sums.fromOtherSeasons(reach);

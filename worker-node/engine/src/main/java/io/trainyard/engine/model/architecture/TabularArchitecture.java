@@ -17,10 +17,10 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 
 /**
- * The MLP for tables (docs/decisions/0023-tabular-recipe.md): fixed {@link ColumnFeatures} with
- * fixed weights for their relevance, a scale for each of them that learns fast, and dense layers
- * whose rates suit their number of inputs. Stored models depend on the sizes and activations of
- * these layers.
+ * The MLP for tables, after RealMLP (Holzmüller et al., 2024;
+ * docs/decisions/0023-tabular-recipe.md): fixed {@link ColumnFeatures} with fixed weights for their
+ * relevance, a scale for each of them that learns fast, and dense layers whose rates suit their
+ * number of inputs. Stored models depend on the sizes and activations of these layers.
  */
 public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
   private static final int MOST_FEATURES_OF_COLUMN = 8;

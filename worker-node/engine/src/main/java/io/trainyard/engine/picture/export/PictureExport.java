@@ -9,11 +9,9 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -43,9 +41,8 @@ public record PictureExport(
   @Override
   public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
     String bytes = graph.input(inputName(), TensorType.UINT8, shape.dimensions());
-    String floats =
-        graph.add("Cast", List.of(bytes), OnnxAttribute.of("to", TensorType.FLOAT.number()));
-    String scaled = graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
+    String floats = graph.cast(bytes, TensorType.FLOAT);
+    String scaled = graph.apply("Mul", floats, graph.number(BYTE_SCALE));
     return embedding.orElse(null) instanceof PictureEmbedding encoder
         ? encoder.addTo(graph, scaled, weights)
         : scaled;

@@ -62,39 +62,30 @@ public record RecordingExport(SeriesPreparation series, Optional<Embedding> embe
   private String items(OnnxGraph graph) {
     int channels = series.channels().size();
     String measured = graph.input(NAME, TensorType.DOUBLE, List.of(channels, OnnxGraph.ANY_LENGTH));
-    String centred = graph.add("Sub", List.of(measured, ofChannels(graph, Feature::mean)));
-    String scaled = graph.add("Div", List.of(centred, ofChannels(graph, Feature::deviation)));
-    String floats =
-        graph.add("Cast", List.of(scaled), OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    String centred = graph.apply("Sub", measured, ofChannels(graph, Feature::mean));
+    String scaled = graph.apply("Div", centred, ofChannels(graph, Feature::deviation));
+    String floats = graph.cast(scaled, TensorType.FLOAT);
     float most = SeriesPreparation.MAX_STANDARDISED;
-    return stretched(
-        graph,
-        graph.add(
-            "Clip",
-            List.of(floats, graph.floats(List.of(), -most), graph.floats(List.of(), most))));
+    return stretched(graph, graph.apply("Clip", floats, graph.number(-most), graph.number(most)));
   }
 
   private String ofChannels(OnnxGraph graph, ToDoubleFunction<Feature> value) {
     String row = graph.doubles(series.channels().stream().mapToDouble(value).toArray());
-    return graph.add("Reshape", List.of(row, graph.integers(-1, 1)));
+    return graph.reshape(row, -1, 1);
   }
 
   /** As pictures of one row, which every runtime can resize. */
   private String stretched(OnnxGraph graph, String recordings) {
-    String rows = graph.add("Unsqueeze", List.of(recordings, graph.integers(2)));
+    String rows = graph.apply("Unsqueeze", recordings, graph.integers(2));
     String others =
-        graph.add(
-            "Slice",
-            List.of(graph.add("Shape", List.of(rows)), graph.integers(0), graph.integers(3)));
-    String shape =
-        graph.add(
-            "Concat", List.of(others, graph.integers(series.steps())), OnnxAttribute.of("axis", 0));
+        graph.apply("Slice", graph.apply("Shape", rows), graph.integers(0), graph.integers(3));
+    String shape = graph.concat(0, others, graph.integers(series.steps()));
     String resized =
         graph.add(
             "Resize",
             List.of(rows, "", "", shape),
             OnnxAttribute.of("mode", "linear"),
             OnnxAttribute.of("coordinate_transformation_mode", "align_corners"));
-    return graph.add("Squeeze", List.of(resized, graph.integers(2)));
+    return graph.apply("Squeeze", resized, graph.integers(2));
   }
 }

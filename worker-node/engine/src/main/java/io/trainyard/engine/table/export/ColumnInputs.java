@@ -64,14 +64,11 @@ public final class ColumnInputs {
       parts.addAll(standardised(withDatesInSeconds(sideBySide(numberInputs))));
     }
     for (int i = 0; i < categories.size(); i++) {
-      String texts = separate ? textInputs.get(i) : column(textInputs, i);
+      String texts = separate ? textInputs.get(i) : graph.columns(textInputs.get(0), i);
       parts.add(oneHot(categories.get(i), texts));
       parts.addAll(PartNumbers.of(graph, categories.get(i), texts));
     }
-    return graph.add(
-        "Gather",
-        List.of(sideBySide(parts), graph.integers(order(table))),
-        OnnxAttribute.of("axis", 1));
+    return graph.columns(sideBySide(parts), order(table));
   }
 
   private List<String> inputs(String together, TensorType type, List<? extends InputColumn> of) {
@@ -81,15 +78,8 @@ public final class ColumnInputs {
     return of.isEmpty() ? List.of() : List.of(graph.input(together, type, List.of(of.size())));
   }
 
-  private String column(List<String> textInputs, int index) {
-    return graph.add(
-        "Gather", List.of(textInputs.get(0), graph.integers(index)), OnnxAttribute.of("axis", 1));
-  }
-
   private String sideBySide(List<String> tensors) {
-    return tensors.size() == 1
-        ? tensors.get(0)
-        : graph.add("Concat", tensors, OnnxAttribute.of("axis", 1));
+    return tensors.size() == 1 ? tensors.get(0) : graph.concat(1, tensors);
   }
 
   /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
@@ -106,8 +96,8 @@ public final class ColumnInputs {
     String ratio = graph.doubles(EpochTime.UNIT_RATIO);
     String result = values;
     for (int i = 0; i < EpochTime.SMALLER_UNITS; i++) {
-      String large = graph.add("Less", List.of(limits, graph.add("Abs", List.of(result))));
-      result = graph.add("Where", List.of(large, graph.add("Div", List.of(result, ratio)), result));
+      String large = graph.apply("Less", limits, graph.apply("Abs", result));
+      result = graph.apply("Where", large, graph.apply("Div", result, ratio), result);
     }
     return result;
   }
@@ -120,20 +110,13 @@ public final class ColumnInputs {
     String means = graph.doubles(numbers.stream().mapToDouble(NumberInput::mean).toArray());
     String deviations =
         graph.doubles(numbers.stream().mapToDouble(NumberInput::deviation).toArray());
-    String centred = graph.add("Sub", List.of(values, means));
-    String scaled =
-        graph.add(
-            "Cast",
-            List.of(graph.add("Div", List.of(centred, deviations))),
-            OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    String centred = graph.apply("Sub", values, means);
+    String scaled = graph.cast(graph.apply("Div", centred, deviations), TensorType.FLOAT);
     // False for NaN, too.
     String usable =
-        graph.add(
-            "Less",
-            List.of(
-                graph.add("Abs", List.of(scaled)),
-                graph.floats(List.of(), (float) PredictionRowPreparer.FARTHEST)));
-    String own = graph.add("Where", List.of(usable, scaled, standardisedFills()));
+        graph.apply(
+            "Less", graph.apply("Abs", scaled), graph.number(PredictionRowPreparer.FARTHEST));
+    String own = graph.apply("Where", usable, scaled, standardisedFills());
     DerivedNumbers further = new DerivedNumbers(graph, numbers, values, usable);
     return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();
   }
@@ -144,7 +127,7 @@ public final class ColumnInputs {
       NumberInput column = numbers.get(i);
       fills[i] = column.features().get(0).standardised(column.fill());
     }
-    return graph.floats(List.of(fills.length), fills);
+    return graph.row(fills);
   }
 
   /** Gives 1 for the value of the cell and 0 for the others; only zeros for an unknown value. */
@@ -158,10 +141,7 @@ public final class ColumnInputs {
             OnnxAttribute.of("values_int64s", keys.places()),
             OnnxAttribute.of("default_int64", -1));
     String all = graph.integers(LongStream.range(0, column.values().size()).toArray());
-    return graph.add(
-        "Cast",
-        List.of(graph.add("Equal", List.of(place, all))),
-        OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    return graph.cast(graph.apply("Equal", place, all), TensorType.FLOAT);
   }
 
   /** For each number of an item, its place after all numeric columns and then all others. */

@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.data.table.DerivedValues;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.util.List;
@@ -27,7 +26,7 @@ record DerivedNumbers(OnnxGraph graph, List<NumberInput> columns, String values,
   String of(DerivedInput input) {
     String value =
         switch (input) {
-          case GAP -> graph.add("Not", List.of(usable));
+          case GAP -> graph.apply("Not", usable);
           case HOUR -> with(hours(), "Mod", 24);
           // The first day is a Wednesday.
           case WEEKDAY -> with(with(with(days(), "Add", 2), "Mod", 7), "Add", 1);
@@ -35,17 +34,18 @@ record DerivedNumbers(OnnxGraph graph, List<NumberInput> columns, String values,
           case MONTH -> with(with(with(monthOf(dayOfYear()), "Add", 2), "Mod", 12), "Add", 1);
         };
     Feature scale = input.feature("");
-    String centred = both(cast(value, TensorType.DOUBLE), "Sub", graph.doubles(scale.mean()));
-    return cast(both(centred, "Div", graph.doubles(scale.deviation())), TensorType.FLOAT);
+    String centred = both(graph.cast(value, TensorType.DOUBLE), "Sub", graph.doubles(scale.mean()));
+    return graph.cast(both(centred, "Div", graph.doubles(scale.deviation())), TensorType.FLOAT);
   }
 
   private String hours() {
     String fills = graph.doubles(columns.stream().mapToDouble(NumberInput::fill).toArray());
     String earliest = graph.doubles((double) DerivedValues.EARLIEST_SECONDS);
-    String filled = graph.add("Where", List.of(usable, values, fills));
+    String filled = graph.apply("Where", usable, values, fills);
     String latest = graph.doubles((double) DerivedValues.LATEST_SECONDS);
     String limited = both(both(filled, "Max", earliest), "Min", latest);
-    return with(cast(both(limited, "Sub", earliest), TensorType.INT64), "Div", SECONDS_OF_HOUR);
+    return with(
+        graph.cast(both(limited, "Sub", earliest), TensorType.INT64), "Div", SECONDS_OF_HOUR);
   }
 
   private String days() {
@@ -80,10 +80,6 @@ record DerivedNumbers(OnnxGraph graph, List<NumberInput> columns, String values,
   }
 
   private String both(String left, String operator, String right) {
-    return graph.add(operator, List.of(left, right));
-  }
-
-  private String cast(String tensor, TensorType type) {
-    return graph.add("Cast", List.of(tensor), OnnxAttribute.of("to", type.number()));
+    return graph.apply(operator, left, right);
   }
 }

@@ -29,7 +29,7 @@ record PartNumbers(OnnxGraph graph, String cells) {
     }
     String gaps = String.join("|", CategoryKeys.gaps(column));
     String gap = graph.add("RegexFullMatch", List.of(texts), OnnxAttribute.of("pattern", gaps));
-    String filled = graph.add("Where", List.of(gap, graph.texts(List.of(column.fill())), texts));
+    String filled = graph.apply("Where", gap, graph.texts(List.of(column.fill())), texts);
     return column.parts().stream().map(new PartNumbers(graph, filled)::of).toList();
   }
 
@@ -48,14 +48,14 @@ record PartNumbers(OnnxGraph graph, String cells) {
     for (int place = 0, unit = 1; place < CellParts.MOST_DIGITS; place++, unit *= 10) {
       for (int bit = 0; bit < BITS.size(); bit++) {
         String set = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + place + "}");
-        terms.add(graph.add("Mul", List.of(set, graph.floats(List.of(), (float) (unit << bit)))));
+        terms.add(graph.apply("Mul", set, graph.number((float) (unit << bit))));
       }
     }
-    String value = cast(graph.add("Sum", terms), TensorType.DOUBLE);
-    String centred = graph.add("Sub", List.of(value, graph.doubles(part.mean())));
-    String scaled = graph.add("Div", List.of(centred, graph.doubles(part.deviation())));
+    String value = graph.cast(graph.add("Sum", terms), TensorType.DOUBLE);
+    String centred = graph.apply("Sub", value, graph.doubles(part.mean()));
+    String scaled = graph.apply("Div", centred, graph.doubles(part.deviation()));
     String usable = digitsMatch(part, "0*\\d{1," + CellParts.MOST_DIGITS + "}");
-    return graph.add("Mul", List.of(cast(scaled, TensorType.FLOAT), usable));
+    return graph.apply("Mul", graph.cast(scaled, TensorType.FLOAT), usable);
   }
 
   private String digitsMatch(CellPart part, String digits) {
@@ -64,12 +64,8 @@ record PartNumbers(OnnxGraph graph, String cells) {
 
   /** 1 or 0. */
   private String matches(String pattern) {
-    return cast(
+    return graph.cast(
         graph.add("RegexFullMatch", List.of(cells), OnnxAttribute.of("pattern", "(?is)" + pattern)),
         TensorType.FLOAT);
-  }
-
-  private String cast(String tensor, TensorType type) {
-    return graph.add("Cast", List.of(tensor), OnnxAttribute.of("to", type.number()));
   }
 }

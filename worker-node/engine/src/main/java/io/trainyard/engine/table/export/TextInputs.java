@@ -6,7 +6,6 @@ import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
@@ -44,7 +43,7 @@ record TextInputs(TextEmbedding step) {
             .map(name -> graph.input(name, TensorType.INT64, List.of(OnnxGraph.ANY_LENGTH)))
             .toList();
     parts.addAll(step.addTo(graph, tokens, weights));
-    return graph.add("Concat", parts, OnnxAttribute.of("axis", 1));
+    return graph.concat(1, parts);
   }
 
   /** As {@link TextColumn#lengthNumber}. */
@@ -55,9 +54,9 @@ record TextInputs(TextEmbedding step) {
       ofEmpty[i] = texts.get(i).lengthNumber(0);
     }
     String bytes = graph.input(prefix() + "lengths", TensorType.FLOAT, List.of(texts.size()));
-    String positive = graph.add("Add", List.of(bytes, graph.floats(List.of(), 1)));
-    String logarithm = graph.add("Log", List.of(positive));
-    return graph.add("Add", List.of(logarithm, graph.floats(List.of(texts.size()), ofEmpty)));
+    String positive = graph.apply("Add", bytes, graph.number(1));
+    String logarithm = graph.apply("Log", positive);
+    return graph.apply("Add", logarithm, graph.row(ofEmpty));
   }
 
   private List<String> tokenInputs() {

@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns whole rounds: the first share itself, the others through helpers. It learns a share itself
- * if no helper took it or its result is late, so a round's result does not depend on the helpers.
- * Not thread-safe.
+ * Learns whole rounds of local SGD (Stich, 2019): the first share itself, the others through
+ * helpers. It learns a share itself if no helper took it or its result is late, so a round's result
+ * does not depend on the helpers. Not thread-safe.
  */
 public final class LocalSgdLearner implements AutoCloseable {
   /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */

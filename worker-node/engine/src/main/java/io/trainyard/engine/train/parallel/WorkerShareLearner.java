@@ -10,7 +10,6 @@ import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.ClassWeights;
-import io.trainyard.engine.train.ColumnSample;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
@@ -20,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Learns shares with the engine's network. Not thread-safe. */
 public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
+  private static final int MOST_SAMPLE_ITEMS = 4096;
+  private static final int MOST_SAMPLE_NUMBERS = 4 << 20;
   private final Network network;
   private final SplitData training;
   private final int batchSize;
@@ -68,7 +69,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     if (network.needsColumnsFitted()) {
       // An open stream would keep a second window of chunks in memory.
       close();
-      ColumnSample.showTo(network, training);
+      fitColumns(network, training);
     }
     double[] losses = new double[round.iterations()];
     scores = new Score[losses.length];
@@ -176,5 +177,16 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       stream.close();
       stream = null;
     }
+  }
+
+  /** The sample depends only on the seed, so all workers start from the same parameters. */
+  private static void fitColumns(Network network, SplitData training) throws IOException {
+    int fitting = Math.max(1, MOST_SAMPLE_NUMBERS / network.layout().itemShape().size());
+    int size = (int) Math.min(training.items(), Math.min(MOST_SAMPLE_ITEMS, fitting));
+    Batch sample = network.newBatch(size);
+    try (ItemStream items = training.shuffled(network.hyperparameters().seed(), 1)) {
+      items.next(sample);
+    }
+    network.fitColumns(sample);
   }
 }

@@ -12,7 +12,6 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.SimilarPictures;
-import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.dataset.version.VersionChain;
@@ -140,7 +139,7 @@ public final class AssessmentService implements Assessments {
       download(run, result.modelId(), copy);
       ModelProvenance provenance = ModelFile.readProvenance(copy);
       Assessment stored =
-          ModelFile.readAttachment(copy, Attachment.ASSESSMENT, Assessment.class)
+          ModelFile.readAssessment(copy, Assessment.class)
               .orElseGet(() -> Assessment.of(result, provenance.labels()));
       List<Finding> findings =
           Stream.concat(leak(provenance.datasetId()).stream(), result.findings().stream()).toList();

@@ -10,7 +10,6 @@ import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.loading.LoadedDataset;
@@ -302,21 +301,14 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private ModelProvenance provenance(DatasetManifest manifest) {
-    return new ModelProvenance(
+    return ModelProvenance.untrained(
         attemptSpec.spec().model(),
         attemptSpec.datasetId(),
         manifest.synthetic(),
         manifest.itemShape(),
-        manifest.classes(),
         manifest.labels(),
         attemptSpec.spec().hyperparameters(),
-        0,
-        0,
-        SoftwareVersions.current(),
-        DataKinds.preparationOf(manifest),
-        /* margin= */ null,
-        /* networks= */ null,
-        /* temperature= */ null);
+        DataKinds.preparationOf(manifest));
   }
 
   private void logOutcome(SessionOutcome outcome) {

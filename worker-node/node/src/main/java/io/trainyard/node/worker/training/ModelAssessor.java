@@ -12,7 +12,6 @@ import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
-import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.TrainingJob;
@@ -90,7 +89,7 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges c
 
   /** Findings depend on the epochs that this attempt has seen, so they stay out of the file. */
   static TrainedModel attach(TrainedModel model, Assessment assessment) {
-    return model.with(Attachment.ASSESSMENT, Json.bytes(assessment.withFindings(List.of())));
+    return model.withAssessment(Json.bytes(assessment.withFindings(List.of())));
   }
 
   static void step(TrainingControl control) {

@@ -21,7 +21,6 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.node.master.predict.SmallModel;
@@ -147,9 +146,9 @@ class AssessmentServiceTest {
                 ItemPage.of(List.of(mistake(0))),
                 List.of());
     TrainedModel model =
-        ModelFile.read(Files.write(folder.resolve("model.zip"), SmallModel.file(1)));
+        ModelFile.readForPrediction(Files.write(folder.resolve("model.zip"), SmallModel.file(1)));
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    ModelFile.write(model.with(Attachment.ASSESSMENT, Json.bytes(stored)), file);
+    ModelFile.write(model.withAssessment(Json.bytes(stored)), file);
     return service(
         RESULT.withAssessment(stored.withFindings(List.of(FINDING))), file.toByteArray(), items);
   }

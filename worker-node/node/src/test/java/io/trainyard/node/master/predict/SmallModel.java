@@ -65,10 +65,12 @@ public final class SmallModel {
             table,
             null,
             null,
+            null,
             null);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ModelFile.write(
-        new TrainedModel(Network.initialise(provenance.layout(), settings), provenance).with(test),
+        new TrainedModel(List.of(Network.initialise(provenance.layout(), settings)), provenance)
+            .with(test),
         file);
     return file.toByteArray();
   }
@@ -83,7 +85,7 @@ public final class SmallModel {
 
   private static byte[] file(Network network, ModelProvenance provenance) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    ModelFile.write(new TrainedModel(network, provenance), file);
+    ModelFile.write(new TrainedModel(List.of(network), provenance), file);
     return file.toByteArray();
   }
 
@@ -111,6 +113,7 @@ public final class SmallModel {
         10,
         SoftwareVersions.current(),
         preparation,
+        null,
         null,
         null,
         null);

@@ -48,7 +48,7 @@ final class CassandraDriverConfig {
         .withString(DefaultDriverOption.LOAD_BALANCING_LOCAL_DATACENTER, settings.datacenter())
         .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, READ_TIMEOUT)
-        .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, 1000)
+        .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, CassandraSession.ROWS_PER_PAGE)
         .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
         .withBoolean(DefaultDriverOption.RECONNECT_ON_INIT, true)
         .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, false)

@@ -18,20 +18,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The nodes of Cassandra and the rows that each of them stores. Safe for use by any thread. */
-final class CassandraRing {
+record CassandraRing(CqlSession session, CassandraSettings settings) {
   private static final CqlIdentifier KEYSPACE = CqlIdentifier.fromCql(CassandraSchema.KEYSPACE);
   private static final SimpleStatement PING =
       SimpleStatement.newInstance("SELECT release_version FROM system.local")
           .setExecutionProfileName(CassandraDriverConfig.SHORT)
           .setTimeout(Duration.ofSeconds(1));
-
-  private final CqlSession session;
-  private final CassandraSettings settings;
-
-  CassandraRing(CqlSession session, CassandraSettings settings) {
-    this.session = session;
-    this.settings = settings;
-  }
 
   private Collection<Node> nodes() {
     return session.getMetadata().getNodes().values();

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * replica if nodes are down. Safe for use by any thread except those of the driver.
  */
 public final class CassandraSession implements AutoCloseable {
+  /** Of queries whose rows are small. */
+  public static final int ROWS_PER_PAGE = 1000;
+
   private static final Logger log = LoggerFactory.getLogger(CassandraSession.class);
 
   /** Longer than a request to a quorum and then to one node may take together. */
@@ -245,6 +248,16 @@ public final class CassandraSession implements AutoCloseable {
                     statement,
                     quorum ? CassandraDriverConfig.WRITE : CassandraDriverConfig.WRITE_ONE))
         .thenApply(result -> countDegraded(result, degradedWrites).quorum());
+  }
+
+  /** Binds a statement, writes it and waits; returns what {@link #write(Statement)} does. */
+  public boolean writeAndWait(String cql, Object... values) {
+    return await(write(bind(cql, values)));
+  }
+
+  /** Binds a query, and waits for what {@link #read} gives. */
+  public QuorumResult<List<Row>> readAndWait(String cql, Object... values) {
+    return await(read(bind(cql, values)));
   }
 
   /** Binds a statement and writes to a quorum; throws without one. Blocking. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RunStateTextTest {
+class RunTextTest {
   @ParameterizedTest
   @CsvSource({
     "SUCCEEDED, has succeeded, SUCCEEDED",
@@ -19,6 +19,6 @@ class RunStateTextTest {
     "RUNNING, , RUNNING"
   })
   void addsTheReasonUnlessItRepeatsTheState(RunState state, @Nullable String reason, String text) {
-    assertThat(RunStateText.of(state, reason, Style.PLAIN)).isEqualTo(text);
+    assertThat(RunText.state(state, reason, Style.PLAIN)).isEqualTo(text);
   }
 }
