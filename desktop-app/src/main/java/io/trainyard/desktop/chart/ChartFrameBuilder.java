@@ -9,16 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Computes frames from series, on a background thread. Stateless. */
-final class ChartFrameBuilder {
+record ChartFrameBuilder(ValueAxisRange scale) {
   private static final int MAX_DOTTED_POINTS = 40;
   private static final int SPARSE_PIXELS = 25;
   private static final AxisRange EMPTY_RANGE = new AxisRange(0, 1);
-
-  private final ValueAxisRange scale;
-
-  ChartFrameBuilder(ValueAxisRange scale) {
-    this.scale = scale;
-  }
 
   ChartFrame build(List<ChartSeries> allSeries, ChartFrameRequest request) {
     AxisRange whole = fullRange(allSeries, request);

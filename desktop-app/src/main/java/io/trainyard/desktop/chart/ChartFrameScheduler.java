@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -43,7 +44,7 @@ public final class ChartFrameScheduler implements AutoCloseable {
         scale,
         ui,
         screen,
-        Executors.newSingleThreadScheduledExecutor(ChartFrameScheduler::newThread));
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("charts")));
     scheduleFrame(framesPerSecond);
   }
 
@@ -127,11 +128,5 @@ public final class ChartFrameScheduler implements AutoCloseable {
   public void close() {
     request = null;
     thread.shutdownNow();
-  }
-
-  private static Thread newThread(Runnable work) {
-    Thread thread = new Thread(work, "charts");
-    thread.setDaemon(true);
-    return thread;
   }
 }

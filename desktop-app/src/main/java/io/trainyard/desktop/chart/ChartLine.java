@@ -1,5 +1,8 @@
 package io.trainyard.desktop.chart;
 
+import java.util.Arrays;
+import java.util.stream.DoubleStream;
+
 /**
  * The points of a curve, in order; NaN values are gaps. The arrays must not change.
  *
@@ -9,21 +12,17 @@ package io.trainyard.desktop.chart;
 public record ChartLine(double[] x, double[] y, int size) {
   public static final ChartLine EMPTY = new ChartLine(new double[0], new double[0], 0);
 
-  /** The smallest value, or NaN without values. */
+  /** NaN if the line has no value. */
   public double min() {
-    double min = Double.POSITIVE_INFINITY;
-    for (int i = 0; i < size; i++) {
-      min = y[i] < min ? y[i] : min;
-    }
-    return min == Double.POSITIVE_INFINITY ? Double.NaN : min;
+    return values().min().orElse(Double.NaN);
   }
 
-  /** The largest value, or NaN without values. */
+  /** NaN if the line has no value. */
   public double max() {
-    double max = Double.NEGATIVE_INFINITY;
-    for (int i = 0; i < size; i++) {
-      max = y[i] > max ? y[i] : max;
-    }
-    return max == Double.NEGATIVE_INFINITY ? Double.NaN : max;
+    return values().max().orElse(Double.NaN);
+  }
+
+  private DoubleStream values() {
+    return Arrays.stream(y, 0, size).filter(value -> !Double.isNaN(value));
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.theme.ActiveTheme;
+import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.FontFormatException;
@@ -9,22 +10,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import javafx.geometry.Insets;
 import javafx.scene.text.FontSmoothingType;
 import org.jfree.chart.JFreeChart;
+import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.fx.ChartCanvas;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.ui.RectangleInsets;
 
 /** The colours and the font of the current theme for JFreeChart. Use it on the JavaFX thread. */
-public final class ChartTheme {
+public record ChartTheme(ActiveTheme activeTheme) {
   private static final String FONT = "/io/trainyard/desktop/theme/fonts/Inter-Regular.ttf";
   private static final int TICK_SIZE = 11;
   private static final Font TICK_FONT = font();
   private static final Color NO_COLOUR = new Color(0, 0, 0, 0);
-
-  private final ActiveTheme activeTheme;
-
-  public ChartTheme(ActiveTheme activeTheme) {
-    this.activeTheme = activeTheme;
-  }
 
   public Color colour(String name) {
     return awt(activeTheme.palette().colour(name));
@@ -78,5 +77,25 @@ public final class ChartTheme {
     } catch (FontFormatException e) {
       throw new IllegalStateException("The bundled font is invalid.", e);
     }
+  }
+
+  /** A chart without a legend or a ground, whose plot has exactly these margins. */
+  public static JFreeChart bareChart(XYPlot plot, Insets margins) {
+    JFreeChart chart = new JFreeChart(null, null, plot, false);
+    chart.setNotify(false);
+    chart.setPadding(RectangleInsets.ZERO_INSETS);
+    plot.setBackgroundPaint(null);
+    plot.setOutlineVisible(false);
+    plot.setInsets(new RectangleInsets(margins.getTop(), 0, 0, margins.getRight()));
+    plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
+    plot.setDomainGridlineStroke(new BasicStroke(1));
+    plot.setRangeGridlineStroke(new BasicStroke(1));
+    AxisSpace left = new AxisSpace();
+    left.setLeft(margins.getLeft());
+    plot.setFixedRangeAxisSpace(left);
+    AxisSpace below = new AxisSpace();
+    below.setBottom(margins.getBottom());
+    plot.setFixedDomainAxisSpace(below);
+    return chart;
   }
 }

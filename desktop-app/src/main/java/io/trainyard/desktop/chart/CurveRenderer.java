@@ -27,7 +27,7 @@ final class CurveRenderer extends AbstractXYItemRenderer {
   private static final int FAINT_ALPHA = 80;
   private static final double DOT = 6;
 
-  private transient IntFunction<Color> colours;
+  private final transient IntFunction<Color> colours;
 
   /**
    * Creates the renderer.
@@ -37,10 +37,6 @@ final class CurveRenderer extends AbstractXYItemRenderer {
   CurveRenderer(IntFunction<Color> colours) {
     this.colours = colours;
     setDefaultCreateEntities(false);
-  }
-
-  void colours(IntFunction<Color> next) {
-    colours = next;
   }
 
   @Override

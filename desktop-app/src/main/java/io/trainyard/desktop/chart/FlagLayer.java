@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.desktop.control.LabelFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,8 +77,7 @@ final class FlagLayer extends Pane {
     if (flag.text().isEmpty() || taken.size() >= MAX_LABELS) {
       return;
     }
-    Label label = new Label(flag.text());
-    label.getStyleClass().addAll("flag", style(flag));
+    Label label = LabelFactory.of(flag.text(), "flag", style(flag));
     getChildren().add(label);
     label.applyCss();
     double width = label.prefWidth(-1);

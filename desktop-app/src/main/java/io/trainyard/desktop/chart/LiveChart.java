@@ -3,6 +3,7 @@ package io.trainyard.desktop.chart;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
@@ -36,9 +37,8 @@ public final class LiveChart extends Region implements AutoCloseable {
   private final FlagLayer flagLayer;
   private final CursorLayer cursorLayer;
   private final ChartInputHandler inputHandler;
-  private final Label hint = new Label();
-  private final AxisTitles titles =
-      new AxisTitles(new Insets(PlotArea.TOP, PlotArea.RIGHT, PlotArea.BOTTOM, PlotArea.LEFT));
+  private final Label hint = LabelFactory.placeholder("");
+  private final AxisTitles titles = new AxisTitles(PlotArea.MARGINS);
   private final ChartFrameScheduler scheduler;
   private Config config;
   private List<ChartSeries> allSeries = List.of();
@@ -92,7 +92,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     this.texts = texts;
     this.activeTheme = activeTheme;
     this.config = config;
-    this.plotArea = new PlotArea(new ChartTheme(activeTheme), texts.language().locale());
+    this.plotArea = new PlotArea(new ChartTheme(activeTheme), texts.locale());
     this.flagLayer = new FlagLayer(plotArea);
     this.cursorLayer = new CursorLayer(plotArea);
     this.inputHandler = new ChartInputHandler(settings, plotArea, cursorLayer);
@@ -109,8 +109,6 @@ public final class LiveChart extends Region implements AutoCloseable {
 
     setMinSize(MIN_WIDTH, MIN_HEIGHT);
 
-    hint.getStyleClass().add("chart-hint");
-    hint.setWrapText(true);
     // Without a frame, there is nothing but the hint to show.
     plotArea.canvas().setVisible(false);
     titles.visibleProperty().bind(plotArea.canvas().visibleProperty());

@@ -2,11 +2,10 @@ package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.items.AxisRange;
-import java.awt.BasicStroke;
 import java.text.NumberFormat;
 import java.util.Locale;
+import javafx.geometry.Insets;
 import org.jfree.chart.JFreeChart;
-import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.TickUnitSource;
 import org.jfree.chart.axis.ValueAxis;
@@ -25,7 +24,7 @@ final class PlotArea {
   /** Half of a label such as 100,000, which may stand at the end of the axis. */
   static final double RIGHT = 22;
 
-  static final double BOTTOM = 36;
+  static final Insets MARGINS = new Insets(TOP, RIGHT, 36, LEFT);
 
   /** Room for whole dots at the ends of curves; JFreeChart draws nothing beyond its axes. */
   private static final double DOT_ROOM = 4;
@@ -38,7 +37,7 @@ final class PlotArea {
   private final NumberAxis xAxis = new NumberAxis();
   private final NumberAxis linearAxis = new NumberAxis();
   private final LogTicksAxis logAxis;
-  private final CurveRenderer renderer;
+
   private final XYPlot plot;
   private final JFreeChart chart;
   private final ChartCanvas canvas;
@@ -49,29 +48,16 @@ final class PlotArea {
     this.chartTheme = chartTheme;
     this.locale = locale;
     this.logAxis = new LogTicksAxis(locale);
-    this.renderer = new CurveRenderer(chartTheme::series);
-    this.plot = new XYPlot(dataset, xAxis, linearAxis, renderer);
-    this.chart = new JFreeChart(null, null, plot, false);
+
+    this.plot = new XYPlot(dataset, xAxis, linearAxis, new CurveRenderer(chartTheme::series));
+    this.chart = ChartTheme.bareChart(plot, MARGINS);
     build();
     this.canvas = chartTheme.canvas(chart);
     restyle();
   }
 
   private void build() {
-    chart.setNotify(false);
-    chart.setPadding(RectangleInsets.ZERO_INSETS);
-    plot.setBackgroundPaint(null);
-    plot.setOutlineVisible(false);
-    plot.setInsets(new RectangleInsets(TOP, 0, 0, RIGHT));
-    plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
     plot.setDomainGridlinesVisible(false);
-    plot.setRangeGridlineStroke(new BasicStroke(1));
-    AxisSpace left = new AxisSpace();
-    left.setLeft(LEFT);
-    plot.setFixedRangeAxisSpace(left);
-    AxisSpace below = new AxisSpace();
-    below.setBottom(BOTTOM);
-    plot.setFixedDomainAxisSpace(below);
     NumberFormat numbers = NumberFormat.getNumberInstance(locale);
     xAxis.setNumberFormatOverride(numbers);
     showShares(false);
@@ -99,7 +85,7 @@ final class PlotArea {
   /** Applies the colours of the current theme. */
   void restyle() {
     chart.setNotify(false);
-    renderer.colours(chartTheme::series);
+
     plot.setRangeGridlinePaint(chartTheme.colour("line-soft"));
     for (ValueAxis axis : new ValueAxis[] {xAxis, linearAxis, logAxis}) {
       axis.setTickLabelPaint(chartTheme.colour("muted"));
@@ -141,7 +127,7 @@ final class PlotArea {
   }
 
   double height() {
-    return Math.max(1, canvas.getHeight() - TOP - BOTTOM);
+    return Math.max(1, canvas.getHeight() - TOP - MARGINS.getBottom());
   }
 
   /** The x coordinate of a value of the horizontal axis. */

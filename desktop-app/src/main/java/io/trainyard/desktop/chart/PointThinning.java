@@ -6,9 +6,9 @@ import java.util.BitSet;
 /**
  * Selects the points of a long series from which a chart looks the same. The range of the older
  * points is divided into parts of the same width; each keeps its first, last, lowest and highest
- * point. The newest points all stay, because they are looked at most closely. The lowest and
- * highest points say little about the usual value, so the kept points get the mean of their part
- * for smoothing. Stateless.
+ * point (M4; Jugel et al., 2014). The newest points all stay, because they are looked at most
+ * closely. The lowest and highest points say little about the usual value, so the kept points get
+ * the mean of their part for smoothing. Stateless.
  */
 final class PointThinning {
   private static final int MAX_POINTS_PER_PART = 4;

@@ -29,17 +29,10 @@ public record ModelOptions(
     @Nullable Recommendation recommendation,
     @Nullable ExpectedTimes expected) {
   /** For a dataset that is not stored yet. */
-  public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null);
+  public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null, null);
 
   public ModelOptions {
     models = List.copyOf(models);
-  }
-
-  public ModelOptions(
-      @Nullable DatasetView dataset,
-      List<ModelDefaultsView> models,
-      @Nullable Recommendation recommendation) {
-    this(dataset, models, recommendation, null);
   }
 
   public static ModelOptions of(DatasetView dataset, DatasetDefaultsView defaults) {

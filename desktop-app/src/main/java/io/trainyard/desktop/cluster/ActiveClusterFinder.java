@@ -19,27 +19,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the selected cluster: a saved one, or the local cluster by its cluster.json and token. It
  * reads files, so do not use it on the JavaFX thread.
+ *
+ * @param localClusterName the translated name of the local cluster
  */
-public final class ActiveClusterFinder implements ClusterFinder {
+public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
+    implements ClusterFinder {
   private static final Logger LOG = LoggerFactory.getLogger(ActiveClusterFinder.class);
-
-  private final TrainyardHome home;
-  private final String localClusterName;
-
-  /**
-   * Finds clusters of this home folder.
-   *
-   * @param localClusterName the translated name of the local cluster
-   */
-  public ActiveClusterFinder(TrainyardHome home, String localClusterName) {
-    this.home = home;
-    this.localClusterName = localClusterName;
-  }
-
-  @Override
-  public String localClusterName() {
-    return localClusterName;
-  }
 
   @Override
   public Optional<ClusterAddress> find(DesktopSettings settings) {

@@ -29,21 +29,11 @@ public record ClusterSnapshot(
     DatasetNames datasets,
     Instant at) {
   public static final ClusterSnapshot EMPTY =
-      new ClusterSnapshot(null, null, List.of(), DatasetNames.NONE, Instant.EPOCH);
+      new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH);
 
   public ClusterSnapshot {
     runs = List.copyOf(runs);
     searches = List.copyOf(searches);
-  }
-
-  /** A cluster without searches. */
-  public ClusterSnapshot(
-      @Nullable ClusterView cluster,
-      @Nullable KafkaStatus kafka,
-      List<RunView> runs,
-      DatasetNames datasets,
-      Instant at) {
-    this(cluster, kafka, runs, List.of(), datasets, at);
   }
 
   public Optional<RunView> run(String runId) {

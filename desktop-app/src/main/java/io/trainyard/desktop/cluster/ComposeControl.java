@@ -5,6 +5,7 @@ import static java.util.regex.Pattern.CASE_INSENSITIVE;
 import io.trainyard.desktop.home.SavedCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.compose.ComposeFolder;
+import io.trainyard.localcluster.compose.ComposeTool;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
@@ -37,7 +38,7 @@ public final class ComposeControl {
       Pattern.compile("\\b(?:error|unhealthy|cannot|denied)\\b", CASE_INSENSITIVE);
 
   private static final Pattern NOISE = Pattern.compile("^ERROR: | \\([0-9a-f]{64}\\)");
-  private static final String SEE_ABOVE = "see above.";
+
   private static final String SUMMARY = "Encountered errors while bringing up the project.";
 
   private final TrainyardHome home;
@@ -105,7 +106,7 @@ public final class ComposeControl {
    */
   static String failureReason(List<String> lines) {
     String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
-    if (!last.endsWith(SEE_ABOVE) || lines.size() == 1) {
+    if (!last.endsWith(ComposeTool.SEE_ABOVE) || lines.size() == 1) {
       return last;
     }
     List<String> output = lines.subList(0, lines.size() - 1);

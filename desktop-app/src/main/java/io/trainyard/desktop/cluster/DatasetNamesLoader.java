@@ -3,6 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -18,12 +19,7 @@ final class DatasetNamesLoader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatasetNamesLoader.class);
 
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          work -> {
-            Thread loader = new Thread(work, "dataset-names");
-            loader.setDaemon(true);
-            return loader;
-          });
+      Executors.newSingleThreadExecutor(DaemonThreads.named("dataset-names"));
   private volatile DatasetNames names = DatasetNames.NONE;
   private @Nullable Future<?> loading;
 

@@ -4,10 +4,8 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** All runs of the cluster, combined from full lists and single answers. Not thread-safe. */
 final class KnownRuns {
@@ -18,12 +16,8 @@ final class KnownRuns {
 
   /** Replaces all runs; runs missing in the list were removed. */
   void replaceAll(List<RunView> list) {
-    Set<String> ids = new HashSet<>();
-    for (RunView run : list) {
-      ids.add(run.runId());
-      runs.put(run.runId(), run);
-    }
-    runs.keySet().retainAll(ids);
+    runs.clear();
+    update(list);
   }
 
   int size() {

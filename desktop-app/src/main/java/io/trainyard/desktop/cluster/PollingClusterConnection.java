@@ -12,6 +12,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.desktop.log.LogBuffer;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,13 +86,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     // Whether a cluster runs is unknown before the first poll.
     this.lastState = new ConnectionState.Connecting(discovery.localClusterName());
     this.state = new ReadOnlyObjectWrapper<>(lastState);
-    this.executor =
-        Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              Thread thread = new Thread(work, "cluster");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.executor = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("cluster"));
   }
 
   /** Polls until {@link #close}. */

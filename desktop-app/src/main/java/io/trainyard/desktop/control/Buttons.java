@@ -3,6 +3,7 @@ package io.trainyard.desktop.control;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import javafx.scene.control.Button;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -52,5 +53,18 @@ public final class Buttons {
             () -> context.navigation().open(PageName.TRAINING));
     button.setId("new-training");
     return button;
+  }
+
+  /** A button within a card or a line of text. */
+  public static Button small(String text, Runnable action) {
+    Button button = of(text, action);
+    button.getStyleClass().add("small");
+    return button;
+  }
+
+  public static MenuItem menuItem(String text, Runnable action) {
+    MenuItem item = new MenuItem(text);
+    item.setOnAction(event -> action.run());
+    return item;
   }
 }

@@ -38,12 +38,6 @@ public final class CardTabs extends HBox {
     return button;
   }
 
-  /** Shows or hides a tab. */
-  public static void offer(ToggleButton tab, boolean offered) {
-    tab.setVisible(offered);
-    tab.setManaged(offered);
-  }
-
   public void select(int index) {
     group.selectToggle(group.getToggles().get(index));
   }

@@ -6,7 +6,6 @@ import javafx.scene.control.Label;
 
 /** Marks a control whose input is wrong, and says why in the note below it. */
 public final class ErrorMark {
-  private static final String WRONG = "wrong";
 
   private ErrorMark() {}
 
@@ -15,11 +14,7 @@ public final class ErrorMark {
     String text = error.orElse(hint);
     note.setText(text);
     control.setAccessibleHelp(text);
-    for (Node node : new Node[] {control, note}) {
-      node.getStyleClass().remove(WRONG);
-      if (error.isPresent()) {
-        node.getStyleClass().add(WRONG);
-      }
-    }
+    Nodes.mark(control, "wrong", error.isPresent());
+    Nodes.mark(note, "wrong", error.isPresent());
   }
 }

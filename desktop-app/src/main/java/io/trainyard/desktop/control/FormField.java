@@ -10,14 +10,13 @@ import javafx.scene.layout.VBox;
 /** A control below its name, with a hint or an error below it. Use it on the JavaFX thread. */
 public final class FormField extends VBox {
   private final Control control;
-  private final Label note = LabelFactory.wrapped("", "field-hint");
+  private final Label note = LabelFactory.optional("field-hint");
 
   public FormField(String id, String title, Control control) {
     super(5);
     this.control = control;
     Label label = LabelFactory.of(title, "field-label");
     label.setLabelFor(control);
-    note.managedProperty().bind(note.textProperty().isNotEmpty());
     control.setId(id);
     control.setMaxWidth(Double.MAX_VALUE);
     getChildren().addAll(label, control, note);
@@ -36,14 +35,6 @@ public final class FormField extends VBox {
     if (control instanceof TextField field) {
       field.setPromptText(text);
     }
-  }
-
-  public void showHint(String text) {
-    show(Optional.empty(), text);
-  }
-
-  public void showError(String text) {
-    show(Optional.of(text), "");
   }
 
   /** Shows the error, or the hint if there is none. */

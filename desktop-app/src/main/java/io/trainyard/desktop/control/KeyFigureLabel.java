@@ -1,6 +1,5 @@
 package io.trainyard.desktop.control;
 
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
@@ -23,10 +22,5 @@ public final class KeyFigureLabel extends VBox {
   public void show(String text, String newCaption) {
     value.setText(text);
     caption.setText(newCaption);
-  }
-
-  public KeyFigureLabel alignRight() {
-    setAlignment(Pos.CENTER_RIGHT);
-    return this;
   }
 }

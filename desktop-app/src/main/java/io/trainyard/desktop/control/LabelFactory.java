@@ -5,6 +5,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
 
 /** Creates labels and rows in the styles of trainyard.css. */
 public final class LabelFactory {
@@ -46,5 +48,25 @@ public final class LabelFactory {
     HBox line = new HBox(gap, nodes);
     line.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
     return line;
+  }
+
+  /** Says why a chart or a list is empty. */
+  public static Label placeholder(String text) {
+    Label label = of(text, "chart-hint");
+    label.setWrapText(true);
+    return label;
+  }
+
+  public static double width(String text, Font font) {
+    Text measured = new Text(text);
+    measured.setFont(font);
+    return measured.getLayoutBounds().getWidth();
+  }
+
+  /** A wrapped label that takes room only while it has a text. */
+  public static Label optional(String... styles) {
+    Label label = wrapped("", styles);
+    label.managedProperty().bind(label.textProperty().isNotEmpty());
+    return label;
   }
 }

@@ -11,12 +11,8 @@ public final class ModelTypeColour {
 
   private ModelTypeColour() {}
 
-  public static String style(ModelType model) {
-    return ALL.get(List.of(ModelType.values()).indexOf(model) % ALL.size());
-  }
-
   public static void mark(Node node, ModelType model) {
     node.getStyleClass().removeAll(ALL);
-    node.getStyleClass().add(style(model));
+    node.getStyleClass().add(ALL.get(List.of(ModelType.values()).indexOf(model) % ALL.size()));
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.control;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Polygon;
@@ -42,11 +43,7 @@ public final class Sparkline extends Region {
     for (int i = 0; i < most; i++) {
       int from = (int) ((long) i * all.length / most);
       int to = (int) ((long) (i + 1) * all.length / most);
-      double sum = 0;
-      for (int j = from; j < to; j++) {
-        sum += all[j];
-      }
-      thin[i] = sum / (to - from);
+      thin[i] = Arrays.stream(all, from, to).sum() / (to - from);
     }
     return thin;
   }
@@ -67,12 +64,8 @@ public final class Sparkline extends Region {
 
   /** The x and y of each value, one after the other. */
   private List<Double> coordinates(double[] shown) {
-    double low = Double.MAX_VALUE;
-    double high = -Double.MAX_VALUE;
-    for (double value : shown) {
-      low = Math.min(low, value);
-      high = Math.max(high, value);
-    }
+    double low = Arrays.stream(shown).min().orElseThrow();
+    double high = Arrays.stream(shown).max().orElseThrow();
     double span = Math.max(high - low, 1e-9);
     double height = getHeight() - 4;
     List<Double> points = new ArrayList<>(2 * shown.length + 4);

@@ -185,7 +185,7 @@ public final class DesktopSettingsStore {
     DesktopSettings now = current;
     if (writable && !closed) {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      PrivateFile.write(file, Json.pretty(now) + "\n");
+      PrivateFile.writeJson(file, now);
     }
     return now;
   }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Receives what the user asks the models that are tried. Use it on the JavaFX thread. */
 public interface Questions {
   /** Asks about a picture or another file that is one item. It is created in the background. */
-  void askPicture(Supplier<byte[]> file);
+  void askFile(Supplier<byte[]> file);
 
   /** Asks about a row, or about the values of an item. */
   void askItem(ItemRequest item);
@@ -17,5 +17,5 @@ public interface Questions {
   void askNothing();
 
   /** Has the cluster decode a sound file for the model that is tried now. The function blocks. */
-  Function<byte[], HeardClip> listener();
+  Function<byte[], HeardClip> clipDecoder();
 }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.live;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,14 +79,8 @@ final class HistoryLoader {
   private CompletableFuture<StoredTelemetry> startAgain() {
     requestedAt = System.nanoTime();
     CompletableFuture<StoredTelemetry> started =
-        CompletableFuture.supplyAsync(source, HistoryLoader::runOnThread);
+        CompletableFuture.supplyAsync(source, task -> DaemonThreads.start("feed-history", task));
     request = started;
     return started;
-  }
-
-  private static void runOnThread(Runnable task) {
-    Thread thread = new Thread(task, "feed-history");
-    thread.setDaemon(true);
-    thread.start();
   }
 }

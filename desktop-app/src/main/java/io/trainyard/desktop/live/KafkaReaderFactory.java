@@ -5,19 +5,12 @@ import java.net.URI;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
-/** Connects with Kafka brokers, unless another user has taken the port of one. */
-final class KafkaReaderFactory implements RunDataReader.Factory {
-  private final Consumer<URI> ownerCheck;
-
-  /**
-   * Creates the factory.
-   *
-   * @param ownerCheck throws a TrainyardException if a broker must not get the password
-   */
-  KafkaReaderFactory(Consumer<URI> ownerCheck) {
-    this.ownerCheck = ownerCheck;
-  }
-
+/**
+ * Connects with Kafka brokers, unless another user has taken the port of one.
+ *
+ * @param ownerCheck throws a TrainyardException if a broker must not get the password
+ */
+record KafkaReaderFactory(Consumer<URI> ownerCheck) implements RunDataReader.Factory {
   @Override
   public RunDataReader open(RunDataReader.Location location) {
     try {

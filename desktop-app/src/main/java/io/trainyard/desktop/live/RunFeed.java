@@ -12,6 +12,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,6 @@ final class RunFeed implements LiveFeeds.Feed {
   private final BrokerConnection brokers;
   private final Duration brokerRetryInterval;
   private final HistoryLoader history;
-  private final Thread thread;
 
   /** Whether the listener lacks a part of the run that only the history has. */
   private volatile boolean incomplete;
@@ -84,12 +84,10 @@ final class RunFeed implements LiveFeeds.Feed {
     this.runId = runId;
     this.delivery = delivery;
     this.history = new HistoryLoader(this::loadStored, brokerRetryInterval);
-    this.thread = new Thread(this::run, "feed-" + runId);
-    thread.setDaemon(true);
   }
 
   void start() {
-    thread.start();
+    DaemonThreads.start("feed-" + runId, this::run);
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class LogCard {
   private final ObservableList<Shown> shown = FXCollections.observableArrayList();
   private final ListView<Shown> list = new ListView<>(shown);
   private final TextField search = new TextField();
-  private final Label state = new Label();
+  private final Label state = LabelFactory.of("", "card-note");
   private final Selection selection = new Selection();
   private LogBuffer buffer = new LogBuffer();
   private final String key;
@@ -74,13 +74,10 @@ public final class LogCard {
     search.setPromptText(texts.get("run.log.search"));
     search.setAccessibleText(texts.get("run.log.search"));
     search.textProperty().addListener((p, before, now) -> startSearch());
-    state.getStyleClass().add("card-note");
     list.getStyleClass().add("log-list");
     list.setFocusTraversable(true);
     list.setAccessibleText(texts.get(key));
-    Label empty = LabelFactory.of(texts.get(key + ".empty"), "chart-hint");
-    empty.setWrapText(true);
-    list.setPlaceholder(empty);
+    list.setPlaceholder(LabelFactory.placeholder(texts.get(key + ".empty")));
     list.setCellFactory(view -> new Line());
   }
 
@@ -181,18 +178,15 @@ public final class LogCard {
 
   /** A row with the time and the message, coloured by its level. */
   private final class Line extends ListCell<Shown> {
-    private final Label at = new Label();
-    private final Label node = new Label();
-    private final Label message = new Label();
+    private final Label at = LabelFactory.of("", "log-time");
+    private final Label node = LabelFactory.of("", "log-time");
+    private final Label message = LabelFactory.of("", "log-text");
     private final HBox row = ofManyNodes ? new HBox(at, node, message) : new HBox(at, message);
 
     Line() {
-      at.getStyleClass().add("log-time");
       at.setMinWidth(Label.USE_PREF_SIZE);
-      node.getStyleClass().add("log-time");
       node.setMinWidth(NODE);
       node.setPrefWidth(NODE);
-      message.getStyleClass().add("log-text");
       row.getStyleClass().add("log-row");
       row.setMinWidth(0);
       setPrefWidth(0);

@@ -1,47 +1,85 @@
 package io.trainyard.desktop.page;
 
 import io.trainyard.desktop.control.KeyboardFocus;
+import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.layout.Region;
 
 /**
- * A page of the window, created once and reused. All methods run on the JavaFX thread and must not
- * block.
+ * A page of the window, created once and reused. Its title is that of its entry in the side bar,
+ * until it sets another. All methods run on the JavaFX thread and must not block.
  */
-public interface Page extends AutoCloseable {
+public abstract class Page implements AutoCloseable {
+  protected final PageContext context;
+  protected final Translations texts;
+  private final PageName name;
+  private final ReadOnlyStringWrapper title;
+  private List<Node> titleExtras = List.of();
+  private List<Node> actions = List.of();
+  private Node content = new Region();
+
+  protected Page(PageName name, PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+    this.name = name;
+    this.title = new ReadOnlyStringWrapper(texts.get(name.titleKey()));
+  }
 
   /** The page of a run goes by the name of its place, {@link PageName#MODELS}. */
-  PageName name();
+  public final PageName name() {
+    return name;
+  }
 
   /** The title in the top bar, which follows changes. */
-  ObservableValue<String> title();
+  public final ObservableValue<String> title() {
+    return title.getReadOnlyProperty();
+  }
+
+  protected final void setTitle(String text) {
+    title.set(text);
+  }
 
   /** Short additions beside the title, such as a count or a state. */
-  default List<Node> titleExtras() {
-    return List.of();
+  public final List<Node> titleExtras() {
+    return titleExtras;
   }
 
   /** Buttons at the right end of the top bar; the most important one is last. */
-  default List<Node> actions() {
-    return List.of();
+  public final List<Node> actions() {
+    return actions;
   }
 
-  /** The content. Returns the same node on every call. */
-  Node node();
+  protected final void setBar(List<Node> besideTitle, List<? extends Node> buttons) {
+    titleExtras = besideTitle;
+    actions = List.copyOf(buttons);
+  }
+
+  /** The content, which the constructor of each page sets once. */
+  public final Node node() {
+    return content;
+  }
+
+  protected final void setContent(Node node) {
+    content = node;
+  }
 
   /** Moves the keyboard focus to the control that is most likely needed first. */
-  default void focus() {
-    KeyboardFocus.moveInto(node());
+  public void focus() {
+    KeyboardFocus.moveInto(content);
   }
 
   /** Called when the page becomes visible. Starts timers and streams. */
-  default void onShown() {}
+  public void onShown() {}
 
   /** Called when the page is no longer visible. Stops timers and streams. */
-  default void onHidden() {}
+  public void onHidden() {}
 
   /** Called when the window closes or changes its language. */
   @Override
-  default void close() {}
+  public void close() {
+    onHidden();
+  }
 }

@@ -1,6 +1,10 @@
 package io.trainyard.desktop.page;
 
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.LiveFeeds;
 import io.trainyard.desktop.shell.UserNotifications;
@@ -37,6 +41,34 @@ public record PageContext(
     Navigation navigation,
     Clock clock) {
 
+  /** See {@link ClusterConnection#client}. */
+  public TrainyardClient client() {
+    return connection.client();
+  }
+
+  /** What the cluster has last said about itself. */
+  public ClusterSnapshot snapshot() {
+    return connection.snapshot().get();
+  }
+
+  public boolean isConnected() {
+    return connection.state().get() instanceof ConnectionState.Connected;
+  }
+
+  /** Opens a run that the snapshot does not have yet. */
+  public void openNewRun(RunView run) {
+    connection.updateRun(run);
+    navigation.openRun(run.runId());
+  }
+
+  public void inform(String title, String detail) {
+    notifications.show(UserNotifications.Kind.INFO, title, detail);
+  }
+
+  public void warn(String title, String detail) {
+    notifications.show(UserNotifications.Kind.WARNING, title, detail);
+  }
+
   /** Starts a task that handles its own failure. */
   public RunningTask start(BackgroundTask<?> task) {
     return tasks.start(task);
@@ -53,5 +85,10 @@ public record PageContext(
         BackgroundTask.of(title, work)
             .onSuccess(onSuccess)
             .onFailure(failure -> notifications.failed(title, failure)));
+  }
+
+  /** Translate its name where it is shown: the language may have changed since it was found. */
+  public boolean usesLocalCluster() {
+    return preferences.get().cluster() == null;
   }
 }

@@ -22,7 +22,7 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
   static ClusterCondition of(PageContext context) {
     Translations texts = context.texts();
     ConnectionState state = context.connection().state().get();
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    ClusterSnapshot snapshot = context.snapshot();
     ClusterView view = snapshot.cluster();
     if (state instanceof ConnectionState.NoCluster none && !none.starting()) {
       return of(texts, StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));

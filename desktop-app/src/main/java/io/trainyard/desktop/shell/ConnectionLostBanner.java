@@ -11,14 +11,8 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** A warning above a page that its data is old, and how old. */
-final class ConnectionLostBanner {
+record ConnectionLostBanner(PageContext context) {
   private static final Insets AROUND = new Insets(12, 24, 0, 24);
-
-  private final PageContext context;
-
-  ConnectionLostBanner(PageContext context) {
-    this.context = context;
-  }
 
   List<Node> nodes(ConnectionState state) {
     Translations texts = context.texts();
@@ -26,12 +20,12 @@ final class ConnectionLostBanner {
       String age = texts.formats().ago(lost.since(), context.clock().instant());
       return box(
           StatusTone.WARNING,
-          texts.get("shell.lost.title", ClusterNames.subject(context, lost.cluster()), age),
+          texts.get("shell.lost.title", subject(lost.cluster()), age),
           texts.get("shell.lost.means"));
     } else if (state instanceof ConnectionState.Refused refused) {
       return box(
           StatusTone.DANGER,
-          texts.get("shell.refused.title", ClusterNames.subject(context, refused.cluster())),
+          texts.get("shell.refused.title", subject(refused.cluster())),
           texts.get("shell.refused.means"));
     }
     return List.of();
@@ -41,5 +35,9 @@ final class ConnectionLostBanner {
     ProblemBox box = new ProblemBox(tone, title, text);
     VBox.setMargin(box, AROUND);
     return List.of(box);
+  }
+
+  private String subject(String cluster) {
+    return context.usesLocalCluster() ? context.texts().get("shell.localCluster") : cluster;
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,7 @@ public final class DesktopApp extends Application {
     prepared = control;
     // After SIGTERM, JavaFX does not call stop.
     Runtime.getRuntime().addShutdownHook(new Thread(control::leave, "leave"));
-    inBackground(
+    DaemonThreads.start(
         "start",
         () -> {
           if (!StartupRehearsal.isRequested()
@@ -54,13 +55,7 @@ public final class DesktopApp extends Application {
             control.startEarly();
           }
         });
-    inBackground("prepare", DesktopSettingsStore::prepare);
-  }
-
-  private static void inBackground(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("prepare", DesktopSettingsStore::prepare);
   }
 
   @Override

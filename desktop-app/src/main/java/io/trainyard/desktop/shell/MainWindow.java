@@ -9,9 +9,11 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.image.Image;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -41,7 +43,7 @@ final class MainWindow {
 
   private void bind() {
     stage.setTitle("Trainyard");
-    stage.getIcons().setAll(WindowIcon.images());
+    stage.getIcons().setAll(Stream.of(16, 32, 48, 128, 256).map(MainWindow::icon).toList());
     stage.setMinWidth(MIN_WIDTH);
     stage.setMinHeight(MIN_HEIGHT);
     stage.setScene(scene);
@@ -111,5 +113,11 @@ final class MainWindow {
 
   WindowContent layout() {
     return layout;
+  }
+
+  private static Image icon(int size) {
+    String file = "icon-" + size + ".png";
+    return new Image(
+        Objects.requireNonNull(MainWindow.class.getResource(file), file).toExternalForm());
   }
 }

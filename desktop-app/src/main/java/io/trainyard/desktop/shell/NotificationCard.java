@@ -2,6 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.shell.UserNotifications.Action;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.shell.UserNotifications.Notification;
@@ -13,7 +14,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -61,8 +61,7 @@ final class NotificationCard extends VBox {
 
   private static HBox head(Notification notification, String closeText, Runnable close) {
     Label title = LabelFactory.wrapped(notification.title(), "notification-title");
-    HBox.setHgrow(title, Priority.ALWAYS);
-    title.setMaxWidth(Double.MAX_VALUE);
+    Nodes.fillWidth(title);
     Button button = Buttons.icon(Material2AL.CLOSE, closeText, close);
     button.getStyleClass().add("notification-close");
     HBox head = new HBox(icon(notification.kind()), title, button);
@@ -87,13 +86,12 @@ final class NotificationCard extends VBox {
     FlowPane buttons = new FlowPane(6, 6);
     for (Action action : notification.actions()) {
       Button button =
-          Buttons.of(
+          Buttons.small(
               action.label(),
               () -> {
                 close.run();
                 action.run().run();
               });
-      button.getStyleClass().add("small");
       buttons.getChildren().add(button);
     }
     return buttons;

@@ -25,6 +25,6 @@ final class OtherClustersCard extends VBox {
                 texts.get("welcome.elsewhere"),
                 new FlowPane(8, 8, docker, other),
                 LabelFactory.wrapped(texts.get("welcome.note"), "caption")),
-            new SavedClusterButtons(context).node());
+            new SavedClusterButtons(context));
   }
 }

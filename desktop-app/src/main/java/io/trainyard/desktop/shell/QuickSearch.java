@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -127,7 +128,7 @@ final class QuickSearch {
         searchResult.add(new SearchResult(title, null, name));
       }
     }
-    matching(context.connection().snapshot().get().runs(), part)
+    matching(context.snapshot().runs(), part)
         .forEach(run -> searchResult.add(new SearchResult(RunTexts.name(run), run, null)));
     list.getItems().setAll(searchResult);
     list.getSelectionModel().selectFirst();
@@ -178,13 +179,13 @@ final class QuickSearch {
     }
 
     private String datasetOf(RunView run) {
-      return context.connection().snapshot().get().datasets().of(run);
+      return context.snapshot().datasets().of(run);
     }
 
     private Node line(SearchResult searchResult) {
       RunView run = searchResult.run();
       if (run == null) {
-        PageName page = java.util.Objects.requireNonNull(searchResult.page());
+        PageName page = Objects.requireNonNull(searchResult.page());
         return LabelFactory.line(
             10, new FontIcon(page.icon()), LabelFactory.of(searchResult.title(), "medium"));
       }

@@ -32,7 +32,7 @@ final class RunEndNotifier implements AutoCloseable {
   RunEndNotifier(PageContext context) {
     this.context = context;
     this.notifications = new RunEndNotifications(context);
-    checkForEndedRuns(context.connection().snapshot().get().runs());
+    checkForEndedRuns(context.snapshot().runs());
     context.connection().snapshot().addListener(changed);
   }
 

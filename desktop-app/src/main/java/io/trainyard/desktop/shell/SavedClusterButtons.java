@@ -12,34 +12,29 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** The saved clusters, each with a button that selects it. */
-final class SavedClusterButtons {
+final class SavedClusterButtons extends TitledCard {
   private final PageContext context;
   private final VBox lines = new VBox();
-  private final TitledCard card;
 
   SavedClusterButtons(PageContext context) {
+    super(context.texts().get("welcome.saved"));
     this.context = context;
-    this.card = new TitledCard(context.texts().get("welcome.saved"), lines);
-    card.managedProperty().bind(card.visibleProperty());
+    getChildren().add(lines);
+    managedProperty().bind(visibleProperty());
     context.preferences().settings().addListener((o, before, now) -> show(now));
     show(context.preferences().get());
   }
 
-  TitledCard node() {
-    return card;
-  }
-
   private void show(DesktopSettings settings) {
     lines.getChildren().setAll(settings.clusters().stream().map(this::line).toList());
-    card.setVisible(!settings.clusters().isEmpty());
+    setVisible(!settings.clusters().isEmpty());
   }
 
   private Node line(SavedCluster saved) {
     Button use =
-        Buttons.of(
+        Buttons.small(
             context.texts().get("settings.use"),
             () -> context.preferences().change(now -> now.withCluster(saved.name())));
-    use.getStyleClass().add("small");
     use.setAccessibleText(context.texts().get("settings.use") + " " + saved.name());
     HBox line =
         LabelFactory.line(

@@ -24,10 +24,9 @@ import javafx.scene.shape.SVGPath;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The places, and below it the state of the cluster. */
-final class SideBar implements AutoCloseable {
+final class SideBar extends VBox implements AutoCloseable {
   private final PageContext context;
   private final Translations texts;
-  private final VBox node = new VBox(2);
   private final Map<PageName, ToggleButton> items = new EnumMap<>(PageName.class);
   private final ToggleGroup group = new ToggleGroup();
   private final Label clusterName = LabelFactory.strong("");
@@ -41,6 +40,7 @@ final class SideBar implements AutoCloseable {
    * @param notifications fills the free space below the pages
    */
   SideBar(PageContext context, Node notifications) {
+    super(2);
     this.context = context;
     this.texts = context.texts();
     build(notifications);
@@ -54,12 +54,12 @@ final class SideBar implements AutoCloseable {
     clusterFacts.setMinWidth(60);
     clusterFacts.setWrapText(true);
     clusterFacts.setMinHeight(Label.USE_PREF_SIZE);
-    node.getStyleClass().add("side-bar");
-    node.getChildren().add(brand());
-    PageName.PLACES.forEach(name -> node.getChildren().add(item(name)));
+    getStyleClass().add("side-bar");
+    getChildren().add(brand());
+    PageName.PLACES.forEach(name -> getChildren().add(item(name)));
     VBox.setVgrow(notifications, Priority.ALWAYS);
     VBox below = new VBox(8, clusterCard(), item(PageName.SETTINGS));
-    node.getChildren().addAll(notifications, below);
+    getChildren().addAll(notifications, below);
   }
 
   private static Node brand() {
@@ -98,10 +98,6 @@ final class SideBar implements AutoCloseable {
     return card;
   }
 
-  Node node() {
-    return node;
-  }
-
   /** Marks the page that is shown. */
   void choose(PageName name) {
     Objects.requireNonNull(items.get(name)).setSelected(true);
@@ -111,7 +107,8 @@ final class SideBar implements AutoCloseable {
     ClusterCondition condition = ClusterCondition.of(context);
     clusterName.setText(
         context.connection().state().get() instanceof ConnectionState.OfCluster known
-            ? ClusterNames.label(context, known.cluster())
+                && !context.usesLocalCluster()
+            ? known.cluster()
             : texts.get("shell.thisComputer"));
     clusterState.show(condition.tone(), condition.word());
     clusterFacts.setText(condition.facts());

@@ -2,11 +2,13 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.KeyboardFocus;
+import io.trainyard.desktop.shell.UserNotifications.Action;
+import io.trainyard.desktop.shell.UserNotifications.Kind;
+import io.trainyard.desktop.shell.UserNotifications.Notification;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,14 +17,13 @@ import org.slf4j.LoggerFactory;
  * Shows notifications in the free space of the side bar, where they cover nothing and never take
  * the keyboard focus. The newest is at the bottom; older ones give way to it.
  */
-final class SideBarNotifications implements UserNotifications {
+final class SideBarNotifications extends VBox implements UserNotifications {
   private static final Logger LOG = LoggerFactory.getLogger(SideBarNotifications.class);
   private static final int MAX_CARDS = 3;
   private static final double GAP = 8;
 
   private final Translations texts;
   private final Runnable returnFocus;
-  private final VBox node = new VBox(GAP);
 
   /**
    * Creates the empty space.
@@ -31,16 +32,13 @@ final class SideBarNotifications implements UserNotifications {
    *     has closed
    */
   SideBarNotifications(Translations texts, Runnable returnFocus) {
+    super(GAP);
     this.texts = texts;
     this.returnFocus = returnFocus;
-    node.setAlignment(Pos.BOTTOM_LEFT);
-    node.setMinHeight(0);
-    node.setId("notifications");
-    node.getStyleClass().add("notifications");
-  }
-
-  Node node() {
-    return node;
+    setAlignment(Pos.BOTTOM_LEFT);
+    setMinHeight(0);
+    setId("notifications");
+    getStyleClass().add("notifications");
   }
 
   @Override
@@ -49,26 +47,26 @@ final class SideBarNotifications implements UserNotifications {
     NotificationCard[] card = new NotificationCard[1];
     card[0] =
         new NotificationCard(notification, texts.get("shell.close"), () -> this.close(card[0]));
-    node.getChildren().add(card[0]);
-    node.applyCss();
-    while (node.getChildren().size() > 1 && !fits()) {
+    getChildren().add(card[0]);
+    applyCss();
+    while (getChildren().size() > 1 && !fits()) {
       close(cards().get(0));
     }
   }
 
   private List<NotificationCard> cards() {
-    return node.getChildren().stream().map(NotificationCard.class::cast).toList();
+    return getChildren().stream().map(NotificationCard.class::cast).toList();
   }
 
   private boolean fits() {
-    return node.getChildren().size() <= MAX_CARDS
-        && (node.getHeight() <= 0 || node.prefHeight(node.getWidth()) <= node.getHeight());
+    return getChildren().size() <= MAX_CARDS
+        && (getHeight() <= 0 || prefHeight(getWidth()) <= getHeight());
   }
 
   private void close(NotificationCard card) {
     card.stop();
     boolean focused = KeyboardFocus.isWithin(card);
-    node.getChildren().remove(card);
+    getChildren().remove(card);
     if (focused) {
       returnFocus.run();
     }

@@ -42,7 +42,7 @@ final class StartProgress {
   private final Label title = LabelFactory.of("", "card-title");
   private final VBox services = new VBox();
   private final ProgressMeter meter = new ProgressMeter();
-  private final Label note = LabelFactory.wrapped("", "muted");
+  private final Label note = LabelFactory.optional("muted");
   private final Label clock = LabelFactory.muted("");
   private final Map<String, Instant> upSince = new HashMap<>();
   private final Timeline clockTimer =
@@ -54,7 +54,6 @@ final class StartProgress {
     this.context = context;
     this.texts = context.texts();
     note.setId("start-note");
-    note.managedProperty().bind(note.textProperty().isNotEmpty());
     services.managedProperty().bind(services.visibleProperty());
     clockTimer.setCycleCount(Timeline.INDEFINITE);
   }
@@ -162,9 +161,7 @@ final class StartProgress {
     Instant up = upSince.get(service.name());
     String after = up == null ? "" : texts.get("welcome.after", time(Duration.between(began, up)));
     StatePill state =
-        new StatePill(
-            StatusTone.of(service.state()),
-            texts.get("service." + service.state().name().toLowerCase(Locale.ROOT)));
+        new StatePill(StatusTone.of(service.state()), texts.of("service.", service.state()));
     HBox row =
         LabelFactory.line(
             10,

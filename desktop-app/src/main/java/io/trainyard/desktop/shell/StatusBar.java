@@ -1,7 +1,6 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.cluster.ClusterView;
-import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
@@ -10,19 +9,17 @@ import io.trainyard.desktop.text.Translations;
 import javafx.beans.value.ChangeListener;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** Counts the active and waiting runs, and shows the current tasks with a button to cancel them. */
-final class StatusBar implements AutoCloseable {
+final class StatusBar extends HBox implements AutoCloseable {
   private static final double BAR = 90;
 
   private final PageContext context;
   private final Translations texts;
-  private final HBox node = new HBox();
   private final Label counts = new Label();
   private final HBox tasks = new HBox(8);
   private final ChangeListener<Object> changed = (o, before, now) -> refresh();
@@ -31,10 +28,10 @@ final class StatusBar implements AutoCloseable {
   StatusBar(PageContext context) {
     this.context = context;
     this.texts = context.texts();
-    node.getStyleClass().add("status-bar-line");
+    getStyleClass().add("status-bar-line");
     tasks.setAlignment(Pos.CENTER_RIGHT);
     counts.setMinWidth(Label.USE_PREF_SIZE);
-    node.getChildren().addAll(counts, LabelFactory.spacer(), tasks);
+    getChildren().addAll(counts, LabelFactory.spacer(), tasks);
     context.connection().state().addListener(changed);
     context.connection().snapshot().addListener(changed);
     context.tasks().listed().addListener(tasksChanged);
@@ -42,13 +39,9 @@ final class StatusBar implements AutoCloseable {
     showTasks();
   }
 
-  Node node() {
-    return node;
-  }
-
   private void refresh() {
-    boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
-    ClusterView view = current ? context.connection().snapshot().get().cluster() : null;
+    boolean current = context.isConnected();
+    ClusterView view = current ? context.snapshot().cluster() : null;
     counts.setText(view == null ? "" : texts.get("shell.counts", view.running(), view.queued()));
   }
 

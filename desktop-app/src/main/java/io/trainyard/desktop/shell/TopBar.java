@@ -1,11 +1,10 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.text.Translations;
-import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -15,7 +14,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The title and the actions of the page, and the search. */
-final class TopBar {
+final class TopBar extends HBox {
   private static final double ICON_ONLY = 38;
   private static final double WITH_WORD = 100;
   private static final double WITH_KEY = 165;
@@ -23,7 +22,6 @@ final class TopBar {
   /** A longer name of a run is shortened before the buttons are cut off. */
   private static final double LONGEST_TITLE = 160;
 
-  private final HBox node = new HBox();
   private final Label title =
       new Label() {
         @Override
@@ -34,7 +32,7 @@ final class TopBar {
   private final Button search;
 
   TopBar(Translations texts, Runnable find) {
-    node.getStyleClass().add("top-bar");
+    getStyleClass().add("top-bar");
     title.getStyleClass().add("page-title");
     title.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     Tooltip whole = new Tooltip();
@@ -45,7 +43,7 @@ final class TopBar {
     Label key = LabelFactory.of(ShortcutTexts.of(texts, "K"), "search-key");
     word.visibleProperty().bind(search.widthProperty().greaterThan(WITH_WORD));
     key.visibleProperty().bind(search.widthProperty().greaterThan(WITH_KEY));
-    List.of(word, key).forEach(label -> label.managedProperty().bind(label.visibleProperty()));
+    Nodes.collapseIfHidden(word, key);
     HBox inside =
         LabelFactory.line(8, new FontIcon(Material2MZ.SEARCH), word, LabelFactory.spacer(), key);
     search.setGraphic(inside);
@@ -57,10 +55,6 @@ final class TopBar {
     inside.prefWidthProperty().bind(search.widthProperty().subtract(24));
   }
 
-  Node node() {
-    return node;
-  }
-
   /**
    * Shows the title of the page.
    *
@@ -69,13 +63,13 @@ final class TopBar {
    */
   void show(Page page, boolean visible) {
     title.textProperty().bind(page.title());
-    node.getChildren().setAll(title);
+    getChildren().setAll(title);
     if (!visible) {
-      node.getChildren().addAll(LabelFactory.spacer(), search);
+      getChildren().addAll(LabelFactory.spacer(), search);
       return;
     }
-    node.getChildren().addAll(page.titleExtras());
-    node.getChildren().addAll(LabelFactory.spacer(), search);
-    node.getChildren().addAll(page.actions());
+    getChildren().addAll(page.titleExtras());
+    getChildren().addAll(LabelFactory.spacer(), search);
+    getChildren().addAll(page.actions());
   }
 }

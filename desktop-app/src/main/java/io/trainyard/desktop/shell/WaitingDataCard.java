@@ -39,7 +39,7 @@ final class WaitingDataCard extends VBox {
 
   private final Translations texts;
   private final Thumbnails thumbnails;
-  private final Label facts = LabelFactory.wrapped("", "muted");
+  private final Label facts = LabelFactory.optional("muted");
 
   private record Found(Map<Path, List<Path>> folders, int files, long bytes, List<String> lines) {}
 
@@ -51,7 +51,6 @@ final class WaitingDataCard extends VBox {
   WaitingDataCard(PageContext context, String name, List<Path> given) {
     texts = context.texts();
     thumbnails = new Thumbnails(context.tasks());
-    facts.managedProperty().bind(facts.textProperty().isNotEmpty());
     getChildren().add(new VBox(2, LabelFactory.of(name, "big-title"), facts));
     getStyleClass().add("card");
     setId("waiting-data");

@@ -37,14 +37,13 @@ import org.jspecify.annotations.Nullable;
  * Replaces the pages while Trainyard on this computer is stopped, starts or moves its data, and
  * keeps dropped data in view meanwhile.
  */
-final class WelcomePanel {
+final class WelcomePanel extends ScrollPane {
   private final PageContext context;
   private final Translations texts;
   private final LocalClusterControl localCluster;
   private final ComposeControl compose;
   private final Runnable onStarted;
   private final VBox column = new VBox(16);
-  private final ScrollPane node = new ScrollPane(column);
   private final StoppedCard stopped;
   private final StartProgress progress;
   private final Hyperlink elsewhere;
@@ -78,13 +77,10 @@ final class WelcomePanel {
     card.getStyleClass().add("card");
     column.setAlignment(Pos.CENTER);
     column.getStyleClass().addAll("page", "welcome");
-    node.setFitToWidth(true);
-    node.setFitToHeight(true);
+    setContent(column);
+    setFitToWidth(true);
+    setFitToHeight(true);
     arrange();
-  }
-
-  Node node() {
-    return node;
   }
 
   /** Whether a cluster is starting. Its progress then stays visible. */
@@ -241,7 +237,7 @@ final class WelcomePanel {
     onStarted.run();
     if (status.wasStartedByThisProcess() && !status.notes().isEmpty()) {
       String notes = String.join(" ", status.notes());
-      context.notifications().show(UserNotifications.Kind.INFO, texts.get("welcome.notes"), notes);
+      context.inform(texts.get("welcome.notes"), notes);
     }
   }
 
@@ -253,7 +249,7 @@ final class WelcomePanel {
   /** With a cluster selected, another panel replaces this one and would hide the failure. */
   private void containersFailed(Exception failure) {
     showFailure(failure, this::startContainers);
-    if (context.preferences().get().cluster() != null) {
+    if (!context.usesLocalCluster()) {
       context.notifications().failed(texts.get("welcome.docker"), failure);
     }
   }

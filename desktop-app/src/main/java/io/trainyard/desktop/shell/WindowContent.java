@@ -8,6 +8,7 @@ import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Navigation;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
@@ -90,7 +91,7 @@ final class WindowContent implements Navigation, AutoCloseable {
             context,
             session,
             () -> new OtherClustersCard(context, () -> start(this::startContainers)));
-    side = new SideBar(context, notifications.node());
+    side = new SideBar(context, notifications);
     search = new QuickSearch(context, this::focusContent);
     top = new TopBar(texts, search::open);
     status = new StatusBar(context);
@@ -108,9 +109,9 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   private void build() {
     VBox.setVgrow(content, Priority.ALWAYS);
-    pageArea.getChildren().addAll(top.node(), banner, content);
+    pageArea.getChildren().addAll(top, banner, content);
     VBox.setVgrow(pageArea, Priority.ALWAYS);
-    VBox middle = new VBox(pageArea, status.node());
+    VBox middle = new VBox(pageArea, status);
     HBox.setHgrow(middle, Priority.ALWAYS);
     // A page that needs more space must not push the side bar out of the window.
     middle.setMinWidth(0);
@@ -118,7 +119,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     content.setMinWidth(0);
     content.setAlignment(Pos.TOP_LEFT);
     BorderPane frame = new BorderPane(middle);
-    frame.setLeft(side.node());
+    frame.setLeft(side);
     StackPane dropHint = new StackPane(LabelFactory.of(texts.get("shell.drop"), "big-title"));
     dropHint.getStyleClass().add("drop-hint");
     dropHint.setMouseTransparent(true);
@@ -314,12 +315,12 @@ final class WindowContent implements Navigation, AutoCloseable {
     if (state instanceof ConnectionState.NoCluster
         || welcome.isBusy()
         || welcome.showsFailedSwitch()) {
-      return welcome.node();
+      return welcome;
     } else if (session.connection().snapshot().get().cluster() != null) {
       return page.node();
     }
     boolean soon = state instanceof ConnectionState.Connecting && welcome.awaitsAnswer();
-    return soon ? welcome.node() : waiting.node(state);
+    return soon ? welcome : waiting.node(state);
   }
 
   private void startContainers() {
@@ -339,12 +340,12 @@ final class WindowContent implements Navigation, AutoCloseable {
   /** Updates the texts that show how old something is. */
   private void refresh() {
     ConnectionState state = session.connection().state().get();
-    content.getStyleClass().remove("stale");
-    if (state instanceof ConnectionState.Lost
-        && currentPage() != PageName.SETTINGS
-        && !welcome.isBusy()) {
-      content.getStyleClass().add("stale");
-    }
+    Nodes.mark(
+        content,
+        "stale",
+        state instanceof ConnectionState.Lost
+            && currentPage() != PageName.SETTINGS
+            && !welcome.isBusy());
     // A switch of the mode stops the master on purpose.
     banner.getChildren().setAll(welcome.isBusy() ? List.of() : lostBanner.nodes(state));
     side.refresh();

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.task;
 
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Blocking work and the handlers of its outcome. Immutable; {@link TaskRunner#start} starts it.
@@ -36,6 +37,12 @@ public record BackgroundTask<T>(
   public record DraftWithResult<T>(Draft<T> draft, Consumer<? super T> onSuccess) {
     public BackgroundTask<T> onFailure(Consumer<? super Exception> listener) {
       return new BackgroundTask<>(draft.title, draft.work, draft.listed, onSuccess, listener);
+    }
+
+    /** For something that the user can do without. */
+    public BackgroundTask<T> orLog(String sentence) {
+      return onFailure(
+          failure -> LoggerFactory.getLogger(BackgroundTask.class).debug(sentence, failure));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.task;
 
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,9 +41,7 @@ public final class TaskRunner implements AutoCloseable {
   }
 
   private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "task-" + COUNT.incrementAndGet());
-    thread.setDaemon(true);
-    return thread;
+    return DaemonThreads.named("task-" + COUNT.incrementAndGet()).newThread(work);
   }
 
   /** The tasks in the status bar, oldest first. */

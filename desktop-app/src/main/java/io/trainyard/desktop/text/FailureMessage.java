@@ -6,7 +6,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,7 +24,8 @@ public record FailureMessage(String happened, String means, String details) {
     }
     String sentence = String.valueOf(failure.getMessage());
     if (failure instanceof LocalClusterException) {
-      return new FailureMessage(firstLine(sentence), texts.get("failure.box"), trace(failure));
+      return new FailureMessage(
+          sentence.split("\n", 2)[0], texts.get("failure.box"), trace(failure));
     }
     return new FailureMessage(
         failure.getClass().getSimpleName() + ": " + sentence,
@@ -56,13 +56,8 @@ public record FailureMessage(String happened, String means, String details) {
       case REDIS_UNAVAILABLE -> texts.get("failure.redis");
       case UNAUTHORIZED -> texts.get("failure.token");
       case OUTCOME_UNKNOWN -> texts.get("failure.outcome");
-      default -> texts.get("failure." + code.type().name().toLowerCase(Locale.ROOT));
+      default -> texts.of("failure.", code.type());
     };
-  }
-
-  private static String firstLine(String sentence) {
-    int end = sentence.indexOf('\n');
-    return end < 0 ? sentence : sentence.substring(0, end);
   }
 
   private static String trace(Throwable failure) {

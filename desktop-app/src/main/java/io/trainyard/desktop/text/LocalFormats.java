@@ -10,10 +10,9 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
-import java.util.Locale;
 
 /** Formats numbers, times and sizes in one language. Thread-safe. */
-public final class LocalFormats {
+public record LocalFormats(Translations texts) {
   /** The text for a missing value. */
   public static final String NONE = "–";
 
@@ -23,15 +22,10 @@ public final class LocalFormats {
 
   private static final double SMALL_LOSS = 0.01;
   private static final int MOST_DECIMALS = 6;
-
-  private final Translations texts;
-
-  LocalFormats(Translations texts) {
-    this.texts = texts;
-  }
+  private static final int MOST_MINUTES = 90;
 
   public String integer(long number) {
-    return NumberFormat.getIntegerInstance(locale()).format(number);
+    return NumberFormat.getIntegerInstance(texts.locale()).format(number);
   }
 
   /** With a fixed number of decimals; NaN and infinity become a dash. */
@@ -39,7 +33,7 @@ public final class LocalFormats {
     if (!Double.isFinite(number)) {
       return NONE;
     }
-    NumberFormat format = NumberFormat.getNumberInstance(locale());
+    NumberFormat format = NumberFormat.getNumberInstance(texts.locale());
     format.setMinimumFractionDigits(digits);
     format.setMaximumFractionDigits(digits);
     return format.format(number);
@@ -62,7 +56,7 @@ public final class LocalFormats {
 
   /** All digits of a number, such as a learning rate, in the form that {@link #parse} reads. */
   public String shortest(double number) {
-    char point = DecimalFormatSymbols.getInstance(locale()).getDecimalSeparator();
+    char point = DecimalFormatSymbols.getInstance(texts.locale()).getDecimalSeparator();
     return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString().replace('.', point);
   }
 
@@ -127,7 +121,7 @@ public final class LocalFormats {
   public String dayAndTime(Instant at) {
     ZonedDateTime here = at.atZone(ZoneId.systemDefault());
     DateTimeFormatter day =
-        DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(locale());
+        DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(texts.locale());
     return day.format(here) + ", " + DateTimeFormatter.ofPattern("HH:mm").format(here);
   }
 
@@ -135,14 +129,22 @@ public final class LocalFormats {
     return number < 10 ? "0" + number : Long.toString(number);
   }
 
-  private Locale locale() {
-    return texts.locale();
-  }
-
   /** A value in the unit of a label, with all whole digits and at least four. */
   public String amount(double value) {
     return Math.abs(value) >= KILO || !Double.isFinite(value)
         ? fixed(value, 0)
         : shortest(Double.parseDouble(Words.number(value, 4)));
+  }
+
+  /** Words an estimated time no more exactly than it is known. */
+  public String expected(Duration time) {
+    long minutes = Math.round(time.toSeconds() / 60.0);
+    if (time.toMinutes() == 0) {
+      return texts.get("training.time.short");
+    }
+    return minutes <= MOST_MINUTES
+        ? texts.get(
+            "training.time.minutes", minutes <= 10 ? minutes : 5 * Math.round(minutes / 5.0))
+        : texts.get("training.time.hours", Math.round(minutes / 60.0));
   }
 }

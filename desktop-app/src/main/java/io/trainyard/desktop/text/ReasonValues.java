@@ -41,7 +41,7 @@ record ReasonValues(Translations texts) {
       HyperparameterCatalog.find(values.get(0).toString()).ifPresent(one -> name(one, values));
     } else if (!values.isEmpty() && WITH_NOTE.contains(reason.code())) {
       int last = values.size() - 1;
-      values.set(last, new ImportNoteTexts(texts).ofFault(values.get(last).toString()));
+      values.set(last, texts.importNotes().ofFault(values.get(last).toString()));
     } else if (values.size() >= 2 && reason.code().equals(ReasonCode.DIVERGED.name())) {
       values.set(0, loss(values.get(0).toString()));
       if (values.size() == 2) {

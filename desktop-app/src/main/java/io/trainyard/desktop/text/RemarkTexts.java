@@ -29,7 +29,7 @@ public record RemarkTexts(Translations texts) {
   /** About cells that were unreadable or filled. */
   public List<String> notes(Prediction prediction) {
     return Objects.requireNonNullElse(prediction.notes(), List.<String>of()).stream()
-        .map(new ImportNoteTexts(texts)::of)
+        .map(texts.importNotes()::of)
         .toList();
   }
 }

@@ -10,18 +10,13 @@ import io.trainyard.contract.run.RunView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Texts and figures that describe runs. Immutable. */
-public final class RunTexts {
+public record RunTexts(Translations texts) {
   private static final int SHORT_ID = 8;
-
-  private final Translations texts;
-
-  public RunTexts(Translations texts) {
-    this.texts = texts;
-  }
 
   /** The name by which every page shows the run. */
   public static String name(RunView run) {
@@ -74,12 +69,12 @@ public final class RunTexts {
       return texts.get(EstimateTexts.isForecast(run) ? "state.nearRepeating" : "state.nearChance");
     }
     return PreparationProgress.of(run)
-        .map(now -> texts.get("state." + now.step().name().toLowerCase(Locale.ROOT)))
+        .map(now -> texts.of("state.", now.step()))
         .orElseGet(() -> state(DisplayedState.of(run)));
   }
 
   public String state(DisplayedState state) {
-    return texts.get("state." + state.name().toLowerCase(Locale.ROOT));
+    return texts.of("state.", state);
   }
 
   /** How an attempt of a run has ended, or what it does now. */
@@ -102,7 +97,7 @@ public final class RunTexts {
     if (run.state() == RunState.SUCCEEDED) {
       return 1;
     } else if (progress == null || progress.totalIterations() == 0) {
-      return run.checkpoint() == null ? 0 : checkpointProgress(run);
+      return checkpointProgress(run);
     }
     return (double) progress.iteration() / progress.totalIterations();
   }
@@ -146,8 +141,7 @@ public final class RunTexts {
 
   /** The end of the run. If it ended without an event, the time when that was noticed. */
   public static Instant endedAt(RunView run) {
-    Instant ended = run.endedAt();
-    return ended == null ? run.since() : ended;
+    return Objects.requireNonNullElse(run.endedAt(), run.since());
   }
 
   /** The time from the start to the end or until now; empty before the start. */

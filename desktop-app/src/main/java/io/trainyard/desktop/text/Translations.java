@@ -49,6 +49,11 @@ public final class Translations {
     return arguments.length == 0 ? pattern : new MessageFormat(pattern, locale()).format(arguments);
   }
 
+  /** The text whose key is the prefix and the constant's name in lower case. */
+  public String of(String prefix, Enum<?> constant) {
+    return get(prefix + constant.name().toLowerCase(Locale.ROOT));
+  }
+
   /** Like {@link #get}, but empty if the key is missing. */
   public Optional<String> find(String key, Object... arguments) {
     String text = get(key, arguments);
@@ -72,5 +77,9 @@ public final class Translations {
 
   public Locale locale() {
     return language.locale();
+  }
+
+  public ImportNoteTexts importNotes() {
+    return new ImportNoteTexts(this);
   }
 }

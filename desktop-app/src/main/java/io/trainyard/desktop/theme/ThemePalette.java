@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javafx.scene.paint.Color;
 
 /**
@@ -65,5 +67,10 @@ public final class ThemePalette {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The first index of a series that is not taken. One must be left. */
+  public static int firstFree(Collection<Integer> taken) {
+    return IntStream.range(0, SERIES).filter(one -> !taken.contains(one)).min().orElseThrow();
   }
 }

@@ -54,14 +54,16 @@ public final class SampleOptions {
     return new ModelOptions(
         table,
         List.of(),
-        new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE));
+        new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE),
+        null);
   }
 
   private static ModelOptions options(DatasetView dataset, Encoder best, ModelDefaultsView cnn) {
     return new ModelOptions(
         dataset,
         List.of(cnn),
-        new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE));
+        new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE),
+        null);
   }
 
   private static DatasetView dataset(String kind, List<Integer> shape, List<String> texts) {

@@ -32,7 +32,7 @@ class SideBarNotificationsTest {
   }
 
   private static List<String> topics(SideBarNotifications notifications) {
-    return ((Parent) notifications.node())
+    return ((Parent) notifications)
         .getChildrenUnmodifiable().stream().map(card -> ((NotificationCard) card).topic()).toList();
   }
 
@@ -73,7 +73,7 @@ class SideBarNotificationsTest {
             () -> {
               SideBarNotifications notifications = notifications();
               TextField typing = new TextField();
-              Scene scene = new Scene(new VBox(typing, notifications.node()));
+              Scene scene = new Scene(new VBox(typing, notifications));
               typing.requestFocus();
               Action undo = new Action("Undo", () -> events.add("undone"));
               notifications.show(Kind.INFO, "Archived", "", List.of(undo));

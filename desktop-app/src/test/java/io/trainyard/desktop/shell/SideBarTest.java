@@ -48,14 +48,15 @@ class SideBarTest {
     try (TestMaster master = new TestMaster()) {
       FakeConnection connection = new FakeConnection(master.client());
       connection.setSnapshot(
-          new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH));
+          new ClusterSnapshot(
+              cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH));
       return WindowThread.get(
           () -> {
             try (SideBar bar =
                 new SideBar(new FakeWindow().context(connection, folder), new Pane())) {
-              Scene scene = new Scene(new StackPane(bar.node()));
+              Scene scene = new Scene(new StackPane(bar));
               scene.getRoot().applyCss();
-              return bar.node().lookupAll(".label").stream()
+              return bar.lookupAll(".label").stream()
                   .map(label -> ((Label) label).getText())
                   .toList();
             }

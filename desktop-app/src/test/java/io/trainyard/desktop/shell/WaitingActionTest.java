@@ -38,7 +38,8 @@ class WaitingActionTest {
       ClusterView cluster =
           Json.read(Golden.answer(Route.CLUSTER).orElseThrow(), ClusterView.class);
       connection.setSnapshot(
-          new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH));
+          new ClusterSnapshot(
+              cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH));
       waiting.proceed();
       waiting.proceed();
       assertThat(done).containsExactly("start", "upload");

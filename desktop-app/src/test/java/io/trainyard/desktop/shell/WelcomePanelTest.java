@@ -193,7 +193,7 @@ class WelcomePanelTest {
                   new LocalClusterControl(home, Map.of("TRAINYARD_PORTS", "wrong")),
                   new ComposeControl(home, Map.of()),
                   () -> {});
-          root.getChildren().add(welcome.node());
+          root.getChildren().add(welcome);
           StyleSheets.loadFonts();
           StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
           return welcome;

@@ -2,14 +2,14 @@ package io.trainyard.cli;
 
 import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.UpCommand;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.Installation;
-import io.trainyard.localcluster.install.MathsLibraryFolder;
+import io.trainyard.localcluster.install.NativeLibrariesFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     boolean upToDate =
         !force
             && ClassDataSharing.isPackagedIn(installation, jvmKinds)
-            && MathsLibraryFolder.isPackagedIn(installation);
+            && NativeLibrariesFolder.isPackagedIn(installation);
     if (commandArchive != null) {
       CommandArchive archive = new CommandArchive(commandArchive);
       if (!upToDate || !archive.fits()) {
@@ -77,9 +77,9 @@ public final class RehearseStartupCommand implements Callable<Integer> {
       windowFailed = startAndStop(stage) != ExitCode.OK;
       TrainyardHome home = TrainyardHome.open(stage);
       ClassDataSharing.moveIntoInstallation(installation, home.classArchives());
-      MathsLibraryFolder.moveIntoInstallation(installation, home.mathsLibrary());
+      NativeLibrariesFolder.moveIntoInstallation(installation, home.nativeLibraries());
     } finally {
-      FileTree.delete(stage);
+      PatientFiles.deleteTree(stage);
     }
     if (windowFailed) {
       throw new LocalClusterException(
@@ -106,7 +106,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
       // An interrupted rehearsal left its cluster running in the background.
       new CommandLine(DownCommand.forLocalCluster(consoleFor(stage))).execute();
     }
-    FileTree.delete(stage);
+    PatientFiles.deleteTree(stage);
     return stage;
   }
 

@@ -79,7 +79,7 @@ public final class DataMove {
         build(installation);
       } catch (IOException | LocalClusterException e) {
         // The disk may be full. The logs stay until the next start.
-        FileTree.delete(copy.data());
+        PatientFiles.deleteTree(copy.data());
         throw failed(e);
       }
       commit();

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster;
 
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -51,9 +52,7 @@ public final class HomeLock implements AutoCloseable {
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       FutureTask<FileLock> locking = new FutureTask<>(channel::lock);
-      Thread thread = new Thread(locking, "home-lock");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("home-lock", locking);
       locking.get(longest.toMillis(), TimeUnit.MILLISECONDS);
       return new HomeLock(channel);
     } catch (TimeoutException e) {

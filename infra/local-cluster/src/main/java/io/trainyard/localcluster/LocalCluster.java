@@ -1,11 +1,10 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
-import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.LaunchSpecFactory;
@@ -84,7 +83,7 @@ public final class LocalCluster implements AutoCloseable {
       portGuard.close();
       reservations.close();
       if (isFirstStart) {
-        FileTree.delete(folder.data());
+        PatientFiles.deleteTree(folder.data());
       }
       throw e;
     }
@@ -197,10 +196,10 @@ public final class LocalCluster implements AutoCloseable {
       LocalClusterConfig config = workers.config();
       PatientFiles.delete(config.home().clusterFile());
       PatientFiles.delete(config.folder().startedProcessesFile());
-      FileTree.delete(config.folder().scratch());
+      PatientFiles.deleteTree(config.folder().scratch());
       if (isFirstStart && masterNeverServed()) {
         // Otherwise the empty folder would decide the mode of the home.
-        FileTree.delete(config.folder().data());
+        PatientFiles.deleteTree(config.folder().data());
       }
     } finally {
       portGuard.close();
@@ -227,16 +226,12 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
     HomeLock supervisor = HomeLock.acquire(home.supervisorLock());
-    try {
+    try (supervisor) {
       HomeLock cluster = HomeLock.acquire(home.clusterLock());
-      try {
+      try (cluster) {
         PatientFiles.delete(home.supervisorFile());
         return recover(home);
-      } finally {
-        cluster.close();
       }
-    } finally {
-      supervisor.close();
     }
   }
 
@@ -255,12 +250,12 @@ public final class LocalCluster implements AutoCloseable {
       for (Path path : folders) {
         LocalClusterFolder folder = new LocalClusterFolder(path);
         // Earlier versions let other users of the computer read the data.
-        PrivateFolder.protect(path);
+        OwnerOnly.restrict(path);
         ended +=
             new OrphanProcessCleanup(ORPHAN_TIMEOUT)
                 .terminate(StartedProcessesFile.read(folder.startedProcessesFile()));
         PatientFiles.delete(folder.startedProcessesFile());
-        FileTree.delete(folder.scratch());
+        PatientFiles.deleteTree(folder.scratch());
       }
     }
     return ended;

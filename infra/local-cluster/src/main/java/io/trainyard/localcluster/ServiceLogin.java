@@ -1,5 +1,7 @@
 package io.trainyard.localcluster;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -38,5 +40,14 @@ public record ServiceLogin(String user, String password) {
   @Override
   public String toString() {
     return "ServiceLogin[" + user + "]";
+  }
+
+  /** The message of SASL PLAIN (RFC 4616), after its length, as Kafka and Cassandra take it. */
+  public byte[] saslPlain() {
+    byte[] plain = ("\0" + user + "\0" + password).getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(Integer.BYTES + plain.length)
+        .putInt(plain.length)
+        .put(plain)
+        .array();
   }
 }

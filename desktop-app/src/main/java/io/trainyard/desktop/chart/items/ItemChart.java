@@ -2,6 +2,7 @@ package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.chart.items.ItemPlot.Mark;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.ThemePalette;
 import java.util.Comparator;
@@ -31,7 +32,7 @@ public abstract class ItemChart extends Region {
   private final String name;
   private final Consumer<String> open;
   private final ItemHighlight highlight = new ItemHighlight();
-  private final Label hint = new Label();
+  private final Label hint = LabelFactory.placeholder("");
   private ChartItems items = ChartItems.NONE;
   private @Nullable String highlightedId;
 
@@ -57,8 +58,7 @@ public abstract class ItemChart extends Region {
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(name);
     hint.setText(config.hint());
-    hint.setWrapText(true);
-    hint.getStyleClass().add("chart-hint");
+
     getChildren().addAll(plot.canvas(), highlight, hint);
     addEventHandler(MouseEvent.MOUSE_MOVED, this::moved);
     addEventHandler(MouseEvent.MOUSE_EXITED, event -> highlight(null));

@@ -12,7 +12,6 @@ import javafx.geometry.Point2D;
 import javafx.scene.paint.Color;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.annotations.XYPolygonAnnotation;
-import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.fx.ChartCanvas;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
@@ -54,7 +53,7 @@ public final class ItemPlot {
     this.renderer = new XYLineAndShapeRenderer(true, false);
     renderer.setDefaultShape(new Ellipse2D.Double(-dot / 2, -dot / 2, dot, dot));
     this.plot = new XYPlot(null, xAxis, yAxis, renderer);
-    this.chart = new JFreeChart(null, null, plot, false);
+    this.chart = ChartTheme.bareChart(plot, margins);
     build();
     this.canvas = chartTheme.canvas(chart);
   }
@@ -63,20 +62,7 @@ public final class ItemPlot {
   public record Mark(List<Point2D> points, Color colour) {}
 
   private void build() {
-    chart.setNotify(false);
-    chart.setPadding(RectangleInsets.ZERO_INSETS);
-    plot.setBackgroundPaint(null);
-    plot.setOutlineVisible(false);
-    plot.setInsets(new RectangleInsets(margins.getTop(), 0, 0, margins.getRight()));
-    plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
-    plot.setDomainGridlineStroke(new BasicStroke(1));
-    plot.setRangeGridlineStroke(new BasicStroke(1));
-    AxisSpace left = new AxisSpace();
-    left.setLeft(margins.getLeft());
-    plot.setFixedRangeAxisSpace(left);
-    AxisSpace below = new AxisSpace();
-    below.setBottom(margins.getBottom());
-    plot.setFixedDomainAxisSpace(below);
+
     for (GivenTicksAxis axis : List.of(xAxis, yAxis)) {
       axis.setRange(-PADDING, 1 + PADDING);
       axis.setAxisLineVisible(false);

@@ -11,10 +11,12 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
+import org.apache.kafka.clients.admin.Config;
 
 /**
- * Shows each item as a line that crosses one vertical axis for each of its values. Dragging along
- * an axis fades the items outside the selected range. Use it on the JavaFX thread.
+ * Shows each item as a line that crosses one vertical axis for each of its values (Inselberg,
+ * 1985). Dragging along an axis fades the items outside the selected range. Use it on the JavaFX
+ * thread.
  */
 public final class ParallelCoordinatesChart extends ItemChart {
   private static final Insets MARGINS = new Insets(24, 64, 4, 24);

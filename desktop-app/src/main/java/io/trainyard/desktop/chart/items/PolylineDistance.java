@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart.items;
 
+import java.awt.geom.Line2D;
 import java.util.List;
 import javafx.geometry.Point2D;
 
@@ -21,12 +22,7 @@ final class PolylineDistance {
   }
 
   private static double toSegment(Point2D start, Point2D end, Point2D from) {
-    Point2D along = end.subtract(start);
-    double length = along.dotProduct(along);
-    if (length == 0) {
-      return start.distance(from);
-    }
-    double share = from.subtract(start).dotProduct(along) / length;
-    return start.add(along.multiply(Math.max(0, Math.min(1, share)))).distance(from);
+    return Line2D.ptSegDist(
+        start.getX(), start.getY(), end.getX(), end.getY(), from.getX(), from.getY());
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.control.hyperparameter;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
@@ -18,8 +19,7 @@ public final class ContinueFields {
     epochs = new TextField(Integer.toString(suggestedEpochs));
     RunResult result = run.result();
     Integer best = result != null && result.hasOtherLastNetwork() ? result.bestEpoch() : null;
-    fromBest.setVisible(best != null);
-    fromBest.setManaged(best != null);
+    Nodes.setShown(fromBest, best != null);
     if (best != null) {
       fromBest.setText(texts.get("run.continue.fromBest", best));
     }

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
@@ -52,10 +53,7 @@ public final class SteeringFields {
             anyway.selectedProperty());
     anyway.setText(texts.get("run.steer.anyway"));
     anyway.setMinWidth(CheckBox.USE_PREF_SIZE);
-    anyway
-        .visibleProperty()
-        .bind(Bindings.createBooleanBinding(this::isRisky, rate.textProperty()));
-    anyway.managedProperty().bind(anyway.visibleProperty());
+    Nodes.showWhile(anyway, Bindings.createBooleanBinding(this::isRisky, rate.textProperty()));
     rate.textProperty().addListener((o, before, now) -> anyway.setSelected(false));
     hint.textProperty()
         .bind(

@@ -56,11 +56,14 @@ public final class KindViews {
         }
       };
 
+  /** For a kind of data that only a newer master knows. */
+  private static final KindView UNKNOWN = new KindView() {};
+
   private KindViews() {}
 
   /** The view for the kind that a dataset or the preview of an upload names. */
   public static KindView of(String manifestKind) {
-    return DatasetKind.named(manifestKind).map(KindViews::of).orElseGet(UnknownKindView::new);
+    return DatasetKind.named(manifestKind).map(KindViews::of).orElse(UNKNOWN);
   }
 
   private static KindView of(DatasetKind kind) {

@@ -36,7 +36,7 @@ final class PictureInput implements ItemInput {
   private final Translations texts;
   private final Questions questions;
   private final DrawingPad pad;
-  private final Label fileName = LabelFactory.wrapped("", "caption");
+  private final Label fileName = LabelFactory.optional("caption");
   private final TitledCard card;
   private @Nullable RunningTask loading;
 
@@ -47,7 +47,6 @@ final class PictureInput implements ItemInput {
     this.pad = new DrawingPad(context.activeTheme(), this::drawn);
     pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
     VBox.setVgrow(pad, Priority.ALWAYS);
-    fileName.managedProperty().bind(fileName.textProperty().isNotEmpty());
     Button pictures = files.pictures();
     pad.setOnChoose(pictures::fire);
     FlowPane buttons =
@@ -69,7 +68,7 @@ final class PictureInput implements ItemInput {
     if (drawing.isEmpty()) {
       questions.askNothing();
     } else {
-      questions.askPicture(drawing::png);
+      questions.askFile(drawing::png);
     }
   }
 
@@ -87,14 +86,14 @@ final class PictureInput implements ItemInput {
     loading =
         context.start(
             BackgroundTask.unlisted(title, progress -> read(file))
-                .onSuccess((Loaded picture) -> loaded(file, picture))
+                .onSuccess(picture -> loaded(file, picture))
                 .onFailure(failure -> context.notifications().failed(title, failure)));
   }
 
   private void loaded(Path file, Loaded picture) {
     pad.showPicture(picture.image());
     fileName.setText(String.valueOf(file.getFileName()));
-    questions.askPicture(picture.file());
+    questions.askFile(picture.file());
   }
 
   @Override

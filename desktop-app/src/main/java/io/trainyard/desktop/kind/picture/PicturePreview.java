@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
 
@@ -72,11 +73,13 @@ public final class PicturePreview {
     int width = (int) image.getWidth();
     int height = (int) image.getHeight();
     boolean sideways = orientation >= 5;
+    boolean flipsRows = Set.of(3, 4, 6, 7).contains(orientation);
+    boolean flipsColumns = Set.of(2, 3, 7, 8).contains(orientation);
     WritableImage turned = new WritableImage(sideways ? height : width, sideways ? width : height);
     for (int y = 0; y < height; y++) {
-      int row = "3467".indexOf('0' + orientation) < 0 ? y : height - 1 - y;
+      int row = flipsRows ? height - 1 - y : y;
       for (int x = 0; x < width; x++) {
-        int column = "2378".indexOf('0' + orientation) < 0 ? x : width - 1 - x;
+        int column = flipsColumns ? width - 1 - x : x;
         turned
             .getPixelWriter()
             .setArgb(

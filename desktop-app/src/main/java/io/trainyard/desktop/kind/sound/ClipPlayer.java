@@ -1,6 +1,7 @@
 package io.trainyard.desktop.kind.sound;
 
 import io.trainyard.desktop.task.UiThread;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,7 +18,8 @@ final class ClipPlayer {
   private static final Logger LOG = LoggerFactory.getLogger(ClipPlayer.class);
 
   private final AudioDevice device;
-  private final Executor thread = Executors.newSingleThreadExecutor(ClipPlayer::thread);
+  private final Executor thread =
+      Executors.newSingleThreadExecutor(DaemonThreads.named("clip-player"));
   private Runnable stopLatest = () -> {};
 
   enum Ending {
@@ -27,12 +29,6 @@ final class ClipPlayer {
 
   ClipPlayer(AudioDevice device) {
     this.device = device;
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "clip-player");
-    thread.setDaemon(true);
-    return thread;
   }
 
   AudioDevice device() {

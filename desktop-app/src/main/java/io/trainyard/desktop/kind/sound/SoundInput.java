@@ -6,6 +6,7 @@ import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.ItemInput;
@@ -15,7 +16,6 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,18 +97,18 @@ final class SoundInput implements ItemInput {
     stop();
     questions.askNothing();
     String title = texts.get("models.openThis", file.getFileName());
-    Function<byte[], HeardClip> listener = questions.listener();
+    Function<byte[], HeardClip> decoder = questions.clipDecoder();
     say(String.valueOf(file.getFileName()), false);
     BlockingWork<Optional<HeardClip>> hear =
         progress ->
             Files.size(file) > PictureUse.MAX_FILE_BYTES
                 ? Optional.empty()
-                : Optional.of(listener.apply(Files.readAllBytes(file)));
+                : Optional.of(decoder.apply(Files.readAllBytes(file)));
     task =
         context.start(
             BackgroundTask.unlisted(title, hear)
                 .onSuccess(
-                    (Optional<HeardClip> clip) ->
+                    clip ->
                         clip.ifPresentOrElse(one -> loaded(file, one), () -> answerWindows(file)))
                 .onFailure(failure -> say(FailureMessage.of(texts, failure).happened(), true)));
   }
@@ -116,7 +116,7 @@ final class SoundInput implements ItemInput {
   private void loaded(Path file, HeardClip clip) {
     String name = String.valueOf(file.getFileName());
     ask(Base64.getDecoder().decode(clip.wav()), name);
-    List<String> notes = clip.notes().stream().map(new ImportNoteTexts(texts)::of).toList();
+    List<String> notes = clip.notes().stream().map(texts.importNotes()::of).toList();
     say((name + "\n" + String.join("\n", notes)).strip(), false);
     if (clip.longer()) {
       answerWindows(file);
@@ -131,7 +131,7 @@ final class SoundInput implements ItemInput {
   private void ask(byte[] wav, String name) {
     String text = Base64.getEncoder().encodeToString(wav);
     stage.getChildren().setAll(new ClipView(player, texts, text, name));
-    questions.askPicture(() -> wav);
+    questions.askFile(() -> wav);
   }
 
   private void toggleRecording() {
@@ -221,9 +221,6 @@ final class SoundInput implements ItemInput {
 
   private void say(String text, boolean wrong) {
     status.setText(text);
-    status.getStyleClass().remove("wrong");
-    if (wrong) {
-      status.getStyleClass().add("wrong");
-    }
+    Nodes.mark(status, "wrong", wrong);
   }
 }

@@ -34,7 +34,7 @@ final class RowField {
   private final String example;
   private final String empty;
   private final Control control;
-  private final Label note = LabelFactory.wrapped("", "field-hint");
+  private final Label note = LabelFactory.optional("field-hint");
 
   /**
    * Creates the field with the column's example.
@@ -120,7 +120,6 @@ final class RowField {
 
   /** The control, and below it what is wrong with its cell. */
   Node withNote() {
-    note.managedProperty().bind(note.textProperty().isNotEmpty());
     return new VBox(2, control, note);
   }
 

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
@@ -63,8 +64,7 @@ final class RowForm implements ItemInput {
     grid.setHgap(10);
     grid.setVgap(6);
     grid.getStyleClass().add("row-form");
-    ScrollPane scroll = new ScrollPane(grid);
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = Nodes.scrolling(grid);
     VBox.setVgrow(scroll, Priority.ALWAYS);
     FlowPane buttons =
         new FlowPane(

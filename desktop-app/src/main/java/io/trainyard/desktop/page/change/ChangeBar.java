@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -79,8 +80,7 @@ public final class ChangeBar extends VBox {
     save.setId("save-version");
     train.setId("train-again");
     remedy.setId("resolve-conflict");
-    Stream.of(this, problemLine, remedy, discard, save, train)
-        .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    Nodes.collapseIfHidden(this, problemLine, remedy, discard, save, train);
     disableProperty().bind(saver.busy());
     getStyleClass().add("change-bar");
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
@@ -149,7 +149,7 @@ public final class ChangeBar extends VBox {
   private Optional<DatasetView> untrainedVersion(DatasetChanges.Versions versions) {
     DatasetView newest = versions.newest();
     boolean trained =
-        changes.context().connection().snapshot().get().runs().stream()
+        changes.context().snapshot().runs().stream()
             .filter(run -> run.result() != null || !run.state().isTerminal())
             .anyMatch(
                 run ->

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.AllowedChanges;
-import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
@@ -179,8 +178,8 @@ public final class DatasetChanges implements AutoCloseable {
       context.start(
           selection.guard(
               BackgroundTask.unlisted(
-                      asked, progress -> context.connection().client().datasets().versions(asked))
-                  .onSuccess((DatasetList list) -> loaded(asked, list.datasets(), then))
+                      asked, progress -> context.client().datasets().versions(asked))
+                  .onSuccess(list -> loaded(asked, list.datasets(), then))
                   .onFailure(this::failed)));
     }
   }

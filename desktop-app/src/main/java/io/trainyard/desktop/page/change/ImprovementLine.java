@@ -5,6 +5,7 @@ import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
@@ -35,8 +36,7 @@ public final class ImprovementLine extends VBox {
     this.context = context;
     getStyleClass().add("improvement");
     setMinHeight(USE_PREF_SIZE);
-    visibleProperty().bind(Bindings.isNotEmpty(getChildren()));
-    managedProperty().bind(visibleProperty());
+    Nodes.showWhile(this, Bindings.isNotEmpty(getChildren()));
   }
 
   public void clear() {
@@ -60,10 +60,8 @@ public final class ImprovementLine extends VBox {
         node -> node.filter(any -> question.equals(asked)).ifPresent(getChildren()::add);
     context.start(
         BackgroundTask.unlisted(
-                runId,
-                progress ->
-                    context.connection().client().models().improvement(runId, since.orElse(null)))
-            .onSuccess((Improvement found) -> answer.accept(line(found)))
+                runId, progress -> context.client().models().improvement(runId, since.orElse(null)))
+            .onSuccess(found -> answer.accept(line(found)))
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
   }
 
@@ -73,8 +71,7 @@ public final class ImprovementLine extends VBox {
       return Optional.empty();
     }
     Translations texts = context.texts();
-    ImprovementSentences words =
-        new ImprovementSentences(texts.sentences(), texts.language().locale());
+    ImprovementSentences words = new ImprovementSentences(texts.sentences(), texts.locale());
     String tone =
         switch (it.outcome()) {
           case Improvement.BETTER -> "success-text";
@@ -94,13 +91,12 @@ public final class ImprovementLine extends VBox {
       return Optional.empty();
     }
     Button retry =
-        Buttons.of(
+        Buttons.small(
             context.texts().get("models.retry"),
             () -> {
               clear();
               show(runId, since);
             });
-    retry.getStyleClass().add("small");
     return Optional.of(
         LabelFactory.line(
             12, LabelFactory.wrapped(context.texts().get("change.notCompared"), "muted"), retry));

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
@@ -59,8 +60,7 @@ public final class ItemBrowser extends VBox {
     buildFilters();
     FlowPane filters = new FlowPane(8, 4, only, label, text, count);
     note.visibleProperty().bind(note.textProperty().isNotEmpty());
-    Stream.of(only, label, text, note, retry)
-        .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    Nodes.collapseIfHidden(only, label, text, note, retry);
     filters.getStyleClass().add("item-filters");
     getStylesheets().addAll(gallery.getStylesheets());
     setVgrow(gallery, Priority.ALWAYS);
@@ -101,8 +101,7 @@ public final class ItemBrowser extends VBox {
         id,
         classes,
         first,
-        filter ->
-            context.connection().client().datasets().listItems(id, filter, 0, PagedItems.PAGE));
+        filter -> context.client().datasets().listItems(id, filter, 0, PagedItems.PAGE));
   }
 
   /** The same with another source, which may block, for the first page. */
@@ -151,7 +150,7 @@ public final class ItemBrowser extends VBox {
       context.start(
           request.guard(
               BackgroundTask.unlisted(dataset, progress -> source.apply(filter))
-                  .onSuccess((ItemList first) -> loaded(filter, first))
+                  .onSuccess(first -> loaded(filter, first))
                   .onFailure(this::failed)));
     }
   }

@@ -3,7 +3,6 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Optional;
@@ -115,9 +114,7 @@ final class ItemGallery extends VBox {
     if (grid.selection().count() > MOST_AT_ONCE) {
       changes
           .context()
-          .notifications()
-          .show(
-              UserNotifications.Kind.WARNING,
+          .warn(
               texts.get("change.items.tooMany", MOST_AT_ONCE),
               texts.get("change.items.tooManyHint"));
     } else {

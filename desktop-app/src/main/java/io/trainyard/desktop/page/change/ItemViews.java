@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,8 +158,7 @@ record ItemViews(Translations texts) {
                 facts
                     .getChildren()
                     .add(new VBox(LabelFactory.caption(name), LabelFactory.wrapped(cell))));
-    ScrollPane scroll = new ScrollPane(facts);
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = Nodes.scrolling(facts);
     scroll.setPrefHeight(LARGE);
     scroll.setMinWidth(item.drawing().isPresent() ? LARGE / 2 : 1.5 * LARGE);
     scroll.setMaxWidth(scroll.getMinWidth());

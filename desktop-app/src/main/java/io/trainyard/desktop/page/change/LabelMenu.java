@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -58,9 +59,10 @@ public final class LabelMenu extends MenuButton {
     }
     Translations texts = changes.context().texts();
     String title = texts.get(labels.tags() ? "change.newTag" : "change.newClass");
-    MenuItem typed = new MenuItem(title + "…");
-    typed.setOnAction(
-        event -> NameDialog.ask(this, texts, title, "", text -> true).ifPresent(pick));
+    MenuItem typed =
+        Buttons.menuItem(
+            title + "…",
+            () -> NameDialog.ask(this, texts, title, "", text -> true).ifPresent(pick));
     getItems().add(typed);
   }
 

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.client.Proposals;
 import io.trainyard.contract.model.ItemPrediction;
-import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
@@ -21,8 +20,6 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An item that is not in the dataset yet.
@@ -31,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * @param cells of a row, or the beginning of a text; empty for an item that is drawn
  */
 record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, String> cells) {
-  private static final Logger LOG = LoggerFactory.getLogger(NewItem.class);
+  /** A class is worth naming unless the best one is more than so many times as probable. */
+  private static final int MAX_RATIO_TO_BEST = 5;
 
   /** Those without an answer come last. */
   static final Comparator<NewItem> MOST_USEFUL_FIRST =
@@ -60,7 +58,8 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     if (answer == null || answer.error() != null) {
       return answer == null ? "" : Objects.requireNonNull(answer.error());
     }
-    double least = answer.classes().isEmpty() ? 0 : answer.classes().get(0).probability() / 5;
+    double least =
+        answer.classes().isEmpty() ? 0 : answer.classes().get(0).probability() / MAX_RATIO_TO_BEST;
     Stream<String> best =
         answer.classes().stream()
             .limit(Proposals.TOP)
@@ -98,14 +97,12 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     RunningTask reading =
         context.start(
             BackgroundTask.unlisted(
-                    name(),
-                    progress -> kind.preview(file, context.connection().client().models(), run))
+                    name(), progress -> kind.preview(file, context.client().models(), run))
                 .onSuccess(
-                    (Optional<ItemDrawing> found) ->
+                    found ->
                         found.ifPresent(
                             one -> frame.getChildren().add(one.square(context.texts(), side))))
-                .onFailure(
-                    failure -> LOG.atDebug().setCause(failure).log("A new item is not drawn")));
+                .orLog("A new item is not drawn"));
     // It was only scrolled past.
     frame
         .sceneProperty()

@@ -5,6 +5,7 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.page.PageContext;
@@ -62,12 +63,12 @@ public final class NewItemsCard extends VBox {
     this.list = new ItemGallery(changes);
     this.progress =
         LabelFactory.line(
-            10, meter, small(Buttons.of(texts.get("change.stop"), viewModel.proposals()::cancel)));
-    this.retry = small(Buttons.of(texts.get("change.propose"), viewModel.proposals()::propose));
+            10, meter, Buttons.small(texts.get("change.stop"), viewModel.proposals()::cancel));
+    this.retry = Buttons.small(texts.get("change.propose"), viewModel.proposals()::propose);
     this.labelRest =
         new LabelMenu(changes, texts.get("change.labelRest"), () -> "", viewModel::labelTheRest);
-    this.saveLabels = small(Buttons.of(texts.get("change.saveLabels"), this::saveLabels));
-    this.clear = small(Buttons.of(texts.get("change.clear"), viewModel::clear));
+    this.saveLabels = Buttons.small(texts.get("change.saveLabels"), this::saveLabels);
+    this.clear = Buttons.small(texts.get("change.clear"), viewModel::clear);
     this.invitation =
         new EmptyStatePanel(
             Material2AL.ADD, texts.get("change.invite"), texts.get("change.invite.hint"));
@@ -87,22 +88,18 @@ public final class NewItemsCard extends VBox {
   private void build() {
     setId("new-items");
     FileButtons files = new FileButtons(texts, viewModel::add);
-    Button file = small(files.file());
-    Button folder = small(files.folder());
+    Button file = files.file();
+    Button folder = files.folder();
+    Stream.of(file, folder).forEach(one -> one.getStyleClass().add("small"));
     Stream.of(file, folder).forEach(one -> one.disableProperty().bind(limit.visibleProperty()));
     FlowPane tools = new FlowPane(8, 6, file, folder, labelRest, saveLabels, clear, retry);
-    Stream.of(limit, hint, progress, retry, labelRest, saveLabels, clear, list, invitation)
-        .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    Nodes.collapseIfHidden(
+        limit, hint, progress, retry, labelRest, saveLabels, clear, list, invitation);
     HBox.setHgrow(meter, Priority.ALWAYS);
     Stream.of(list, invitation).forEach(one -> setVgrow(one, Priority.ALWAYS));
     getStyleClass().add("card");
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
     getChildren().addAll(tools, limit, hint, progress, list, invitation);
-  }
-
-  private static Button small(Button button) {
-    button.getStyleClass().add("small");
-    return button;
   }
 
   /** Tells the card whether the user can see it. */
@@ -122,14 +119,7 @@ public final class NewItemsCard extends VBox {
   private void dropped(List<Path> files, Runnable show) {
     Optional<DatasetChanges.Versions> target = changes.versions().get();
     if (target.isEmpty() || !changes.takesItems()) {
-      changes
-          .limit()
-          .get()
-          .ifPresent(
-              why ->
-                  context
-                      .notifications()
-                      .show(UserNotifications.Kind.INFO, texts.get("change.newInstead"), why));
+      changes.limit().get().ifPresent(why -> context.inform(texts.get("change.newInstead"), why));
       context.navigation().addData(files);
       return;
     }

@@ -84,7 +84,7 @@ final class PagedItems implements ItemSource {
                     dataset,
                     progress -> listed(datasets().listItems(dataset, filter, number * PAGE, PAGE)))
                 .onSuccess(
-                    (List<ListedItem> page) -> {
+                    page -> {
                       loading = false;
                       pages.put(number, page);
                       if (pages.size() > HELD_PAGES) {
@@ -125,6 +125,6 @@ final class PagedItems implements ItemSource {
   }
 
   private DatasetsClient datasets() {
-    return changes.context().connection().client().datasets();
+    return changes.context().client().datasets();
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import java.nio.file.Path;
@@ -153,11 +152,7 @@ final class ProposedLabels {
             BackgroundTask.of(
                     context.texts().get("change.proposing"),
                     progress -> {
-                      new Proposer(
-                              context.connection().client().models(),
-                              runId,
-                              dataset,
-                              context.texts())
+                      new Proposer(context.client().models(), runId, dataset, context.texts())
                           .answer(
                               files,
                               progress,
@@ -190,12 +185,9 @@ final class ProposedLabels {
     }
     if (!errors.isEmpty()) {
       Map.Entry<String, String> first = errors.entrySet().iterator().next();
-      context
-          .notifications()
-          .show(
-              UserNotifications.Kind.WARNING,
-              context.texts().get("change.unreadable", errors.size()),
-              Path.of(first.getKey()).getFileName() + ": " + first.getValue());
+      context.warn(
+          context.texts().get("change.unreadable", errors.size()),
+          Path.of(first.getKey()).getFileName() + ": " + first.getValue());
       askedAbout = draft.unlabelled().stream().filter(file -> !errors.containsKey(file)).toList();
       changes.amend(draft.withUnlabelled(askedAbout));
     }

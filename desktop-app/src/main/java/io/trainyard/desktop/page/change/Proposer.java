@@ -35,13 +35,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks a model about files without labels. Its calls block. */
-final class Proposer {
+record Proposer(ModelsClient models, String runId, DatasetView dataset, Translations texts) {
   private static final int TEXT_BYTES = 1000;
-
-  private final ModelsClient models;
-  private final String runId;
-  private final DatasetView dataset;
-  private final Translations texts;
 
   /**
    * What a file contains.
@@ -58,13 +53,6 @@ final class Proposer {
           .map(NewItem::answer)
           .map(ItemPrediction::error);
     }
-  }
-
-  Proposer(ModelsClient models, String runId, DatasetView dataset, Translations texts) {
-    this.models = models;
-    this.runId = runId;
-    this.dataset = dataset;
-    this.texts = texts;
   }
 
   /** Passes on each file as soon as it is answered. A refused table does not stop the others. */

@@ -14,7 +14,6 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
@@ -84,7 +83,7 @@ final class VersionSaver {
             BackgroundTask.of(
                     texts.get("change.saving", attempt.base().name()),
                     progress -> send(attempt, draft, progress))
-                .onSuccess((VersionAnswer answer) -> saved(attempt, draft, answer))
+                .onSuccess(answer -> saved(attempt, draft, answer))
                 .onFailure(failure -> failed(attempt, failure))));
   }
 
@@ -93,7 +92,6 @@ final class VersionSaver {
     checkRowsAreTheSame(draft);
     DraftRequest request = DraftRequest.of(draft, attempt.onto());
     return context
-        .connection()
         .client()
         .datasets()
         .addVersion(attempt.base().id(), request.changes(), request.files(), progress::reportBytes);
@@ -123,7 +121,7 @@ final class VersionSaver {
     DatasetView version = answer.dataset();
     changes.saved(attempt.base().id(), draft, version.id());
     new TriedItemFiles(context.preferences()).delete(DraftRequest.of(draft, null).files());
-    Stream<String> notes = answer.notes().stream().map(new ImportNoteTexts(texts)::of);
+    Stream<String> notes = answer.notes().stream().map(texts.importNotes()::of);
     context.succeeded(
         texts.get("change.saved", version.name(), version.versionNumber()),
         Stream.concat(Stream.of(new ChangeTexts(texts).of(version)), notes)
@@ -136,7 +134,7 @@ final class VersionSaver {
   }
 
   private void train(String runId, DatasetView version) {
-    ClusterSnapshot known = context.connection().snapshot().get();
+    ClusterSnapshot known = context.snapshot();
     Stream<String> taken = known.runs().stream().map(RunTexts::name);
     String name =
         known.run(runId).map(run -> RunNames.ofClone(RunTexts.name(run), taken)).orElse(null);
@@ -144,11 +142,8 @@ final class VersionSaver {
     busyDuring(
         context.run(
             texts.get("change.trainAgain"),
-            progress -> context.connection().client().runs().vary(runId, request),
-            created -> {
-              context.connection().updateRun(created);
-              context.navigation().openRun(created.runId());
-            }));
+            progress -> context.client().runs().vary(runId, request),
+            context::openNewRun));
   }
 
   private void failed(Attempt attempt, Exception failure) {

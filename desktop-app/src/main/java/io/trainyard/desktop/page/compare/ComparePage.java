@@ -7,10 +7,11 @@ import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ImprovementLine;
 import io.trainyard.desktop.page.models.TryPane;
@@ -18,7 +19,6 @@ import io.trainyard.desktop.page.run.ChartFactory;
 import io.trainyard.desktop.page.run.ChartPreferences;
 import io.trainyard.desktop.page.run.ComparisonCharts;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Comparator;
 import java.util.List;
@@ -44,20 +44,18 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /** Compares runs: their curves in shared charts, their settings and results in a table. */
-public final class ComparePage extends TitledPage {
+public final class ComparePage extends Page {
   private static final double MAX_NAME_WIDTH = 220;
   private static final int MAX_OFFERED = 25;
   private static final double WIDTH_FOR_SMOOTHING = 350;
 
-  private final PageContext context;
-  private final Translations texts;
   private final CompareViewModel viewModel;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final ChartFactory factory;
   private final ChartPreferences chartPreferences;
   private final ComparisonCharts curves;
   private final FlowPane runChips = new FlowPane();
-  private final Label hint = new Label();
+  private final Label hint = LabelFactory.placeholder("");
   private final ImprovementLine improvement;
   private final CompareTable table;
   private final ScrollPane tableScroll;
@@ -68,9 +66,9 @@ public final class ComparePage extends TitledPage {
   private final TryPane tryPane;
 
   public ComparePage(PageContext context) {
-    super(PageName.COMPARE, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.COMPARE, context);
+    setContent(page);
+
     this.viewModel = new CompareViewModel(context);
     this.factory = new ChartFactory(context, chartSettings);
     this.chartPreferences =
@@ -92,8 +90,7 @@ public final class ComparePage extends TitledPage {
     add.setText(texts.get("compare.add"));
     add.setOnAction(event -> showAddMenu());
     runChips.getStyleClass().add("compare-chosen");
-    hint.getStyleClass().add("chart-hint");
-    hint.setWrapText(true);
+
     tableScroll.setFitToWidth(true);
     tableScroll.getStyleClass().add("facts-pane");
     PanelCard loss = card(curves.loss());
@@ -123,9 +120,7 @@ public final class ComparePage extends TitledPage {
     trying.setOnAction(event -> refresh());
     VBox.setVgrow(tryPane, Priority.ALWAYS);
     tryPane.visibleProperty().bind(nothing.visibleProperty().not().and(trying.selectedProperty()));
-    List.of(charts, figures, tryPane)
-        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
-    nothing.managedProperty().bind(nothing.visibleProperty());
+    Nodes.collapseIfHidden(charts, figures, tryPane, nothing);
     nothing.visibleProperty().bind(Bindings.isEmpty(viewModel.runs()));
     charts.visibleProperty().bind(nothing.visibleProperty().or(trying.selectedProperty()).not());
     figures.visibleProperty().bind(charts.visibleProperty());
@@ -155,9 +150,7 @@ public final class ComparePage extends TitledPage {
     showComparison(viewModel.comparison().get());
     if (trying.isSelected()) {
       tryPane.show(
-          runs.stream()
-              .flatMap(run -> context.connection().snapshot().get().run(run.runId()).stream())
-              .toList());
+          runs.stream().flatMap(run -> context.snapshot().run(run.runId()).stream()).toList());
     }
   }
 
@@ -178,15 +171,14 @@ public final class ComparePage extends TitledPage {
 
   private void showComparison(@Nullable Comparison comparison) {
     showImprovement();
-    hint.setVisible(comparison == null);
-    hint.setManaged(comparison == null);
+    Nodes.setShown(hint, comparison == null);
     tableScroll.setVisible(comparison != null);
     runChips.setManaged(!viewModel.runs().isEmpty());
     if (comparison == null) {
       boolean one = viewModel.runs().size() < 2;
       hint.setText(texts.get(one ? "compare.addOne" : "compare.loading"));
     } else {
-      table.show(comparison, viewModel.runs(), context.connection().snapshot().get());
+      table.show(comparison, viewModel.runs(), context.snapshot());
     }
   }
 
@@ -194,7 +186,7 @@ public final class ComparePage extends TitledPage {
   private void showImprovement() {
     List<RunView> ended =
         viewModel.runs().stream()
-            .flatMap(run -> context.connection().snapshot().get().run(run.runId()).stream())
+            .flatMap(run -> context.snapshot().run(run.runId()).stream())
             .filter(run -> run.result() != null)
             .sorted(Comparator.comparing(RunView::submittedAt))
             .toList();
@@ -225,11 +217,6 @@ public final class ComparePage extends TitledPage {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds);
     }
-  }
-
-  @Override
-  public Node node() {
-    return page;
   }
 
   @Override

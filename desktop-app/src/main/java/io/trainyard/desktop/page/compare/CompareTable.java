@@ -10,6 +10,7 @@ import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
@@ -79,8 +80,7 @@ final class CompareTable extends GridPane {
         comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();
     comparison.differing().forEach(setting -> setting(setting, cluster));
     if (comparison.differing().isEmpty()) {
-      Label same = new Label(texts.get("compare.same"));
-      same.getStyleClass().add("compare-name");
+      Label same = LabelFactory.of(texts.get("compare.same"), "compare-name");
       add(same, 0, row++, comparison.outcomes().size() + 1, 1);
     }
     if (comparison.outcomes().stream().anyMatch(outcome -> outcome.stoppedAfter() != null)) {
@@ -165,8 +165,7 @@ final class CompareTable extends GridPane {
   private void heads(Comparison comparison, List<ComparedRun> runs) {
     int column = 1;
     for (Outcome outcome : comparison.outcomes()) {
-      Label head = new Label(RunTexts.shortId(outcome.runId()));
-      head.getStyleClass().add("compare-head");
+      Label head = LabelFactory.of(RunTexts.shortId(outcome.runId()), "compare-head");
       head.setWrapText(true);
       head.setTextAlignment(TextAlignment.RIGHT);
       head.setMinHeight(Label.USE_PREF_SIZE);
@@ -241,13 +240,11 @@ final class CompareTable extends GridPane {
   }
 
   private void cells(String name, List<String> values) {
-    Label label = new Label(name);
-    label.getStyleClass().add("compare-name");
+    Label label = LabelFactory.of(name, "compare-name");
     add(label, 0, row);
     int column = 1;
     for (String value : values) {
-      Label cell = new Label(value);
-      cell.getStyleClass().add("compare-value");
+      Label cell = LabelFactory.of(value, "compare-value");
       cell.setWrapText(true);
       cell.setTextAlignment(TextAlignment.RIGHT);
       add(cell, column++, row);

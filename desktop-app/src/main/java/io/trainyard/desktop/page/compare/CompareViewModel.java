@@ -7,11 +7,10 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.theme.ThemePalette;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ChangeListener;
@@ -43,7 +42,7 @@ public final class CompareViewModel implements AutoCloseable {
             .view(VIEW, SavedSelection.class, new SavedSelection(List.of()))
             .runIds();
     context.connection().snapshot().addListener(clusterListener);
-    clusterChanged(context.connection().snapshot().get());
+    clusterChanged(context.snapshot());
   }
 
   ObservableList<ComparedRun> runs() {
@@ -59,7 +58,7 @@ public final class CompareViewModel implements AutoCloseable {
   public void show(List<String> runIds) {
     selectedIds = runIds.stream().distinct().limit(Comparison.MOST).toList();
     context.preferences().remember(VIEW, new SavedSelection(selectedIds));
-    updateRuns(context.connection().snapshot().get());
+    updateRuns(context.snapshot());
     load();
   }
 
@@ -78,7 +77,7 @@ public final class CompareViewModel implements AutoCloseable {
     if (selectedIds.size() >= Comparison.MOST) {
       return List.of();
     }
-    return context.connection().snapshot().get().runs().stream()
+    return context.snapshot().runs().stream()
         .filter(run -> !selectedIds.contains(run.runId()))
         .toList();
   }
@@ -128,11 +127,8 @@ public final class CompareViewModel implements AutoCloseable {
             run, freeColour(), telemetry, context.live().follow(run.runId(), telemetry)));
   }
 
-  /** A run keeps its colour when others are added or removed. */
   private int freeColour() {
-    TreeSet<Integer> free = new TreeSet<>(IntStream.range(0, Comparison.MOST).boxed().toList());
-    runs.forEach(run -> free.remove(run.colour()));
-    return free.first();
+    return ThemePalette.firstFree(runs.stream().map(ComparedRun::colour).toList());
   }
 
   /** Discards an answer if the selection has changed in the meantime. */
@@ -170,7 +166,7 @@ public final class CompareViewModel implements AutoCloseable {
   }
 
   private Comparison compare(List<String> ids) {
-    RunsClient client = context.connection().client().runs();
+    RunsClient client = context.client().runs();
     return new SteeringTexts(context.texts()).translated(Comparison.of(client, ids), client::find);
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -16,7 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The number of items in each class as bars, relative to the largest class. */
-final class ClassBalanceBars {
+final class ClassBalanceBars extends ScrollPane {
   private static final int LINES_WITHOUT_SCROLLING = 5;
   private static final double LINE_HEIGHT = 22;
   private static final double MIN_NAME_WIDTH = 40;
@@ -25,19 +26,15 @@ final class ClassBalanceBars {
 
   private final Translations texts;
   private final VBox lines = new VBox(2);
-  private final ScrollPane node = new ScrollPane(lines);
 
   ClassBalanceBars(Translations texts) {
     this.texts = texts;
-    node.setFitToWidth(true);
+    setContent(lines);
+    setFitToWidth(true);
     // Separates the numbers from the scroll bar.
     lines.setPadding(new Insets(0, 4, 0, 0));
-    node.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    VBox.setVgrow(node, Priority.ALWAYS);
-  }
-
-  Node node() {
-    return node;
+    setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    VBox.setVgrow(this, Priority.ALWAYS);
   }
 
   void show(List<ClassCount> balance) {
@@ -47,8 +44,8 @@ final class ClassBalanceBars {
         .getChildren()
         .setAll(balance.stream().map(count -> line(count, most, nameWidth)).toList());
     double height = LINE_HEIGHT * Math.max(2, Math.min(LINES_WITHOUT_SCROLLING, balance.size()));
-    node.setMinHeight(height);
-    node.setPrefHeight(height);
+    setMinHeight(height);
+    setPrefHeight(height);
   }
 
   /** Estimates the width of the longest name. */
@@ -60,13 +57,10 @@ final class ClassBalanceBars {
   private Node line(ClassCount count, long most, double nameWidth) {
     Label name = LabelFactory.caption(count.name());
     name.setTooltip(new Tooltip(count.name()));
-    name.setMinWidth(nameWidth);
-    name.setPrefWidth(nameWidth);
-    name.setMaxWidth(nameWidth);
+    Nodes.fixWidth(name, nameWidth);
     ProgressMeter meter = new ProgressMeter();
     meter.show((double) count.items() / Math.max(1, most));
-    meter.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(meter, Priority.ALWAYS);
+    Nodes.fillWidth(meter);
     Label number = LabelFactory.of(texts.formats().integer(count.items()), "mono");
     number.setMinWidth(56);
     number.setAlignment(Pos.CENTER_RIGHT);

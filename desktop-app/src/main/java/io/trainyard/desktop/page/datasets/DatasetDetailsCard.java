@@ -15,7 +15,6 @@ import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Insets;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -26,23 +25,18 @@ import org.kordamp.ikonli.material2.Material2AL;
 /**
  * Facts about a dataset, with a button to delete it; or the state of an upload without a preview.
  */
-final class DatasetDetailsCard {
+final class DatasetDetailsCard extends VBox {
   private final DatasetsViewModel viewModel;
   private final DatasetTexts datasetTexts;
   private final Translations texts;
 
   private final VBox lines = new VBox(6);
   private final HBox buttons = new HBox(8);
-  private final VBox node = new VBox();
 
   DatasetDetailsCard(DatasetsViewModel viewModel, DatasetTexts datasetTexts) {
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
     this.texts = datasetTexts.texts();
-  }
-
-  Node node() {
-    return node;
   }
 
   void show(DatasetEntry entry) {
@@ -72,7 +66,7 @@ final class DatasetDetailsCard {
     }
     TitledCard card = new TitledCard(title, lines, buttons);
     card.setMinHeight(VBox.USE_PREF_SIZE);
-    node.getChildren().setAll(card);
+    getChildren().setAll(card);
   }
 
   private void showStored(DatasetEntry.Stored dataset) {
@@ -111,7 +105,7 @@ final class DatasetDetailsCard {
   }
 
   private void confirmRemoval(String questionKey, String title, String name, String reference) {
-    if (ConfirmationDialogs.ask(node, texts, title, texts.get(questionKey, name), title)) {
+    if (ConfirmationDialogs.ask(this, texts, title, texts.get(questionKey, name), title)) {
       viewModel.remove(name, reference);
     }
   }

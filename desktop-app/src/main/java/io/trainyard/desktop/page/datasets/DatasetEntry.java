@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.task.RunningTask;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An entry of the list: a dataset or an upload. Immutable. */
@@ -66,12 +67,11 @@ sealed interface DatasetEntry {
 
     /** The values that the refusal offers for an option. */
     List<String> choices(String option) {
-      boolean asked =
-          dataset != null
+      return dataset != null
               && failure instanceof TrainyardException refusal
-              && option.equals(refusal.problem().field());
-      List<String> choices = asked ? ((TrainyardException) failure).problem().choices() : null;
-      return choices == null ? List.of() : choices;
+              && option.equals(refusal.problem().field())
+          ? Objects.requireNonNullElse(refusal.problem().choices(), List.of())
+          : List.of();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +16,13 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** The left column: a drop zone, the upload options and the list of datasets. */
-final class DatasetListView {
+final class DatasetListView extends VBox {
   private static final double WIDTH = 240;
   private static final double MIN_WIDTH = 200;
 
   private final DatasetsViewModel viewModel;
   private final DatasetTexts datasetTexts;
   private final VBox lines = new VBox(2);
-  private final VBox node;
 
   /**
    * Creates the list.
@@ -34,22 +34,17 @@ final class DatasetListView {
       DatasetsViewModel viewModel, DatasetTexts datasetTexts, Node uploadOptions, Runnable pick) {
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
-    ScrollPane scroll = new ScrollPane(new VBox(8, uploadOptions, lines));
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = Nodes.scrolling(new VBox(8, uploadOptions, lines));
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    node = new VBox(dropZone(pick), scroll);
-    node.getStyleClass().addAll("card", "dataset-list");
-    node.setMinWidth(MIN_WIDTH);
-    node.setPrefWidth(WIDTH);
-    node.setMaxWidth(WIDTH);
+    getChildren().addAll(dropZone(pick), scroll);
+    getStyleClass().addAll("card", "dataset-list");
+    setMinWidth(MIN_WIDTH);
+    setPrefWidth(WIDTH);
+    setMaxWidth(WIDTH);
     viewModel.entries().addListener((o, before, now) -> refresh());
     viewModel.selected().addListener((o, before, now) -> refresh());
     refresh();
-  }
-
-  Node node() {
-    return node;
   }
 
   private Node dropZone(Runnable pick) {

@@ -4,6 +4,7 @@ import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,8 +87,7 @@ final class DatasetNameField {
 
   private void setHeld(@Nullable List<Path> files) {
     heldFiles = files;
-    uploadButton.setVisible(files != null);
-    uploadButton.setManaged(files != null);
+    Nodes.setShown(uploadButton, files != null);
   }
 
   /** Returns the name for this dataset and clears the field. */

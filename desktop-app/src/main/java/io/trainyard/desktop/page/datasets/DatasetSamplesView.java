@@ -21,20 +21,16 @@ import javafx.scene.layout.VBox;
 /**
  * Sample items as the user knows them: pictures and recordings by class, or the rows of a table.
  */
-final class DatasetSamplesView {
+final class DatasetSamplesView extends VBox {
   private static final double NAME_WIDTH = 110;
   private static final double GAP = 6;
   private static final int MAX_IN_CLASS = 10;
 
   private final Translations texts;
-  private final VBox content = new VBox(8);
 
   DatasetSamplesView(Translations texts) {
+    super(8);
     this.texts = texts;
-  }
-
-  Node node() {
-    return content;
   }
 
   /**
@@ -46,19 +42,18 @@ final class DatasetSamplesView {
   void show(
       List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
     if (!KindViews.areDrawn(samples)) {
-      content.getChildren().setAll(SampleRows.of(columns, samples, label));
+      getChildren().setAll(SampleRows.of(columns, samples, label));
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
       samples.forEach(
           one -> tiles.getChildren().add(new VBox(tile(one), LabelFactory.caption(caption(one)))));
-      content.getChildren().setAll(tiles);
+      getChildren().setAll(tiles);
     } else {
       Map<String, List<ItemSample>> byClass =
           samples.stream().collect(Collectors.groupingBy(ItemSample::label));
       List<ClassCount> shown =
           classes.stream().filter(one -> byClass.containsKey(one.name())).toList();
-      content
-          .getChildren()
+      getChildren()
           .setAll(
               shown.stream()
                   .map(one -> row(one, byClass.getOrDefault(one.name(), List.of())))
@@ -75,7 +70,7 @@ final class DatasetSamplesView {
   }
 
   void clear() {
-    content.getChildren().clear();
+    getChildren().clear();
   }
 
   private void showOthers(List<ClassCount> classes) {
@@ -84,9 +79,7 @@ final class DatasetSamplesView {
           classes.stream()
               .map(one -> one.name() + " (" + texts.formats().integer(one.items()) + ")")
               .collect(Collectors.joining(", "));
-      content
-          .getChildren()
-          .add(LabelFactory.wrapped(texts.get("datasets.otherClasses", names), "muted"));
+      getChildren().add(LabelFactory.wrapped(texts.get("datasets.otherClasses", names), "muted"));
     }
   }
 

@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.kind.all.KindViews;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -123,7 +122,7 @@ public record DatasetTexts(Translations texts) {
     if (view.synthetic()) {
       lines.add(texts.get("datasets.synthetic"));
     }
-    lines.addAll(warnings(view.warnings()));
+    view.warnings().stream().map(texts.importNotes()::of).forEach(lines::add);
     return lines;
   }
 
@@ -145,10 +144,6 @@ public record DatasetTexts(Translations texts) {
     return lines;
   }
 
-  List<String> warnings(List<String> sentences) {
-    return sentences.stream().map(new ImportNoteTexts(texts)::of).toList();
-  }
-
   public String faultsTitle(UploadPreview preview) {
     return texts.get(
         "datasets.faults",
@@ -157,7 +152,7 @@ public record DatasetTexts(Translations texts) {
   }
 
   public List<String> faults(UploadPreview preview) {
-    return preview.firstFaults().stream().map(new ImportNoteTexts(texts)::of).toList();
+    return preview.firstFaults().stream().map(texts.importNotes()::of).toList();
   }
 
   private LocalFormats formats() {

@@ -10,9 +10,9 @@ import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.change.ChangeBar;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ItemBrowser;
@@ -20,7 +20,6 @@ import io.trainyard.desktop.page.change.NewItemsCard;
 import io.trainyard.desktop.page.change.VersionsCard;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewView;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,15 +45,13 @@ import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Lists datasets and uploads, shows what the selected one contains, and offers to train on it. */
-public final class DatasetsPage extends TitledPage {
+public final class DatasetsPage extends Page {
   /** Between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
 
   private static final int MAX_MODELS = 12;
   private static final Duration REFRESH_INTERVAL = Duration.seconds(3);
 
-  private final PageContext context;
-  private final Translations texts;
   private final DatasetTexts datasetTexts;
   private final DatasetsViewModel viewModel;
   private final UploadPreviewViewModel previewViewModel;
@@ -88,9 +85,9 @@ public final class DatasetsPage extends TitledPage {
   }
 
   DatasetsPage(PageContext context, DatasetApi api) {
-    super(PageName.DATA, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.DATA, context);
+    setContent(node);
+
     this.datasetTexts = new DatasetTexts(texts);
     this.viewModel =
         new DatasetsViewModel(api, context.tasks(), texts, context.notifications()::failed);
@@ -145,9 +142,8 @@ public final class DatasetsPage extends TitledPage {
     right.setPrefWidth(600);
     right.setMinWidth(0);
     DatasetListView list =
-        new DatasetListView(
-            viewModel, datasetTexts, uploadOptions.node(), () -> chooser.pickFiles(node));
-    node.getChildren().addAll(list.node(), right);
+        new DatasetListView(viewModel, datasetTexts, uploadOptions, () -> chooser.pickFiles(node));
+    node.getChildren().addAll(list, right);
     node.getStyleClass().add("page");
     node.getStylesheets().add(StyleSheets.sheet("page/datasets/datasets.css"));
   }
@@ -218,19 +214,19 @@ public final class DatasetsPage extends TitledPage {
   private List<Node> cardsOf(DatasetEntry entry) {
     if (entry instanceof DatasetEntry.Staged staged) {
       previewViewModel.show(staged.upload());
-      return List.of(preview.node());
+      return List.of(preview);
     }
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
       viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
-      return List.of(modelsCard, versions, items, details.node());
+      return List.of(modelsCard, versions, items, details);
     }
-    return List.of(details.node());
+    return List.of(details);
   }
 
   /** The runs with a model of any version, the newest first. */
   private List<RunView> modelsOf(DatasetView dataset) {
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    ClusterSnapshot snapshot = context.snapshot();
     return snapshot.runs().stream()
         .filter(run -> run.result() != null)
         .filter(
@@ -291,21 +287,16 @@ public final class DatasetsPage extends TitledPage {
     viewModel.upload(given, uploadOptions::applyTo);
   }
 
-  @Override
-  public Node node() {
-    return node;
-  }
-
   /** Starts with the question about an upload that is not saved yet. */
   @Override
   public void focus() {
-    KeyboardFocus.moveInto(cards.getChildren().contains(preview.node()) ? preview.node() : node);
+    KeyboardFocus.moveInto(cards.getChildren().contains(preview) ? preview : node);
   }
 
   @Override
   public void onShown() {
     endedBefore =
-        context.connection().snapshot().get().runs().stream()
+        context.snapshot().runs().stream()
             .filter(run -> run.result() != null)
             .map(RunView::runId)
             .collect(Collectors.toSet());

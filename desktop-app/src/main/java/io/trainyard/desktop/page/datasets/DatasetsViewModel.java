@@ -239,9 +239,7 @@ public final class DatasetsViewModel {
                     what,
                     progress ->
                         api.stage(dataset, (done, of) -> reportProgress(progress, done, of)))
-                .onSuccess(
-                    (StagedUpload staged) ->
-                        follow.accept(uploadChanged(staged, dataset.options())))
+                .onSuccess(staged -> follow.accept(uploadChanged(staged, dataset.options())))
                 .onFailure(failure -> follow.accept(listFailed(dataset.name(), failure, dataset))));
     DatasetEntry.Uploading entry = new DatasetEntry.Uploading(dataset.name(), task);
     failed.removeIf(old -> old.name().equals(dataset.name()));

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -55,16 +56,12 @@ public final class DropInvitation extends VBox {
 
   /** Leaves the room to the user's models. */
   public void setCompact(boolean compact) {
-    for (Node part : forNewcomers) {
-      part.setVisible(!compact);
-      part.setManaged(!compact);
-    }
+    forNewcomers.forEach(part -> Nodes.setShown(part, !compact));
   }
 
   private static Button example(String id, String title, Runnable take) {
-    Button button = Buttons.of(title, take);
+    Button button = Buttons.small(title, take);
     button.setId(id);
-    button.getStyleClass().add("small");
     return button;
   }
 

@@ -22,7 +22,7 @@ public final class ItemsCards extends VBox {
     this.texts = texts;
     samples = new DatasetSamplesView(texts);
     balance = new ClassBalanceBars(texts);
-    samplesCard = new TitledCard(texts.get("datasets.samplesTitle"), samples.node());
+    samplesCard = new TitledCard(texts.get("datasets.samplesTitle"), samples);
     getChildren().add(samplesCard);
     setMinHeight(USE_PREF_SIZE);
   }
@@ -43,8 +43,7 @@ public final class ItemsCards extends VBox {
     getChildren().retainAll(samplesCard);
     if (!classes.isEmpty() && (tags || !KindViews.areDrawn(items))) {
       TitledCard card =
-          new TitledCard(
-              texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance.node());
+          new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
       card.note().setText(texts.get(tags ? "datasets.tagBalanceNote" : "datasets.balanceNote"));
       getChildren().add(card);
     }

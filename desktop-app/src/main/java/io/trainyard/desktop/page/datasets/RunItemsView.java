@@ -7,7 +7,6 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Objects;
 import javafx.scene.control.ScrollPane;
@@ -15,7 +14,7 @@ import javafx.scene.control.ScrollPane;
 /** Some items of the dataset that a run learns. Use it on the JavaFX thread. */
 public final class RunItemsView extends ScrollPane {
   private final PageContext context;
-  private final Translations texts;
+
   private final ItemsCards items;
   private final Selection selection = new Selection();
   private String asked = "";
@@ -24,8 +23,8 @@ public final class RunItemsView extends ScrollPane {
 
   public RunItemsView(PageContext context) {
     this.context = context;
-    this.texts = context.texts();
-    items = new ItemsCards(texts);
+
+    items = new ItemsCards(context.texts());
     setContent(items);
     setFitToWidth(true);
     setHbarPolicy(ScrollBarPolicy.NEVER);
@@ -47,12 +46,13 @@ public final class RunItemsView extends ScrollPane {
             BackgroundTask.unlisted(run.runId(), progress -> load(run))
                 .onSuccess(this::fill)
                 .onFailure(
-                    failure -> items.setNote(FailureMessage.of(texts, failure).happened()))));
+                    failure ->
+                        items.setNote(FailureMessage.of(context.texts(), failure).happened()))));
   }
 
   private Loaded load(RunView run) {
     String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
-    DatasetView dataset = context.connection().client().datasets().find(ref);
+    DatasetView dataset = context.client().datasets().find(ref);
     return new Loaded(dataset, new DatasetApi(context.connection()).samples(dataset));
   }
 

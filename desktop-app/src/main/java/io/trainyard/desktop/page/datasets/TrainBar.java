@@ -13,11 +13,11 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
-import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -33,7 +33,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
@@ -47,7 +46,7 @@ final class TrainBar extends VBox {
   private final Label plan = LabelFactory.wrapped("", "muted");
   private final Hyperlink why = new Hyperlink();
   private final Label reason = LabelFactory.wrapped("", "caption");
-  private final Label error = LabelFactory.wrapped("", "danger-text");
+  private final Label error = LabelFactory.optional("danger-text");
   private final BooleanProperty submitting = new SimpleBooleanProperty();
   private final Selection selection = new Selection();
   private @Nullable DatasetEntry entry;
@@ -71,21 +70,18 @@ final class TrainBar extends VBox {
     Stream.of(train, other)
         .forEach(one -> one.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
-    model.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(model, Priority.ALWAYS);
-    error.managedProperty().bind(error.textProperty().isNotEmpty());
+    Nodes.fillWidth(model);
     getChildren().addAll(error, LabelFactory.line(8, model, other, train), explanation(), reason);
     preview.name().addListener((o, before, now) -> showPlan());
     getStyleClass().addAll("card", "train-bar");
     setMinHeight(USE_PREF_SIZE);
-    managedProperty().bind(visibleProperty());
+    Nodes.collapseIfHidden(this);
     preview.error().addListener((o, before, now) -> showError());
   }
 
   private Node explanation() {
     plan.setId("training-plan");
-    plan.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(plan, Priority.ALWAYS);
+    Nodes.fillWidth(plan);
     why.setText(texts.get("datasets.why"));
     why.setId("why");
     why.setMinWidth(USE_PREF_SIZE);
@@ -93,7 +89,7 @@ final class TrainBar extends VBox {
     reason.setVisible(false);
     HBox line = LabelFactory.line(12, plan, why);
     line.visibleProperty().bind(plan.textProperty().isNotEmpty());
-    Stream.of(line, reason).forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    Nodes.collapseIfHidden(line, reason);
     return line;
   }
 
@@ -139,7 +135,7 @@ final class TrainBar extends VBox {
 
   /** Empty from a master that recommends nothing. */
   private Optional<Answer> fetch(String id) {
-    TrainyardClient client = context.connection().client();
+    TrainyardClient client = context.client();
     DatasetDefaultsView defaults = client.datasets().defaults(id);
     Recommendation best = defaults.recommended();
     ExpectedTimes times = defaults.expected();
@@ -180,7 +176,7 @@ final class TrainBar extends VBox {
           texts.get(
               "datasets.recommended",
               name(answer.plan().best().model()),
-              ExpectedTimeTexts.of(texts, answer.time())));
+              texts.formats().expected(answer.time())));
       plan.setText(answer.plan().sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.plan().best().choice()));
     }
@@ -195,9 +191,7 @@ final class TrainBar extends VBox {
     return RunNames.next(
         dataset,
         type,
-        context.connection().snapshot().get().runs().stream()
-            .map(RunView::name)
-            .filter(Objects::nonNull));
+        context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 
   /** Of the listed datasets, only one with further names can have a later version. */
@@ -224,7 +218,7 @@ final class TrainBar extends VBox {
     context
         .run(
             texts.get("training.starting"),
-            progress -> context.connection().client().runs().submit(request).runId(),
+            progress -> context.client().runs().submit(request).runId(),
             runId -> {
               // The run may download what the plan has announced.
               askedFor = null;

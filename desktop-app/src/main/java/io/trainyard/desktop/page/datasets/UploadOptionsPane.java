@@ -4,6 +4,7 @@ import io.trainyard.client.NewDataset;
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.PictureSizes;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.kordamp.ikonli.material2.Material2AL;
  * Options for the next upload: name, class column, header row, recordings, image size, colours and
  * test set. Collapsed by default.
  */
-final class UploadOptionsPane {
+final class UploadOptionsPane extends VBox {
   private final Translations texts;
   private final DatasetNameField name;
   private final TestSetFileButton testSet;
@@ -41,7 +42,6 @@ final class UploadOptionsPane {
   private final CheckBox series = new CheckBox();
   private final Map<String, TextField> seriesFields = new LinkedHashMap<>();
   private final VBox fields = new VBox(6);
-  private final VBox node;
 
   /**
    * Creates the pane.
@@ -97,9 +97,8 @@ final class UploadOptionsPane {
             grey,
             testSet.node());
     fields.getStyleClass().add("options-fields");
-    fields.visibleProperty().bind(expand.selectedProperty());
-    fields.managedProperty().bind(expand.selectedProperty());
-    node = new VBox(expand, fields);
+    Nodes.showWhile(fields, expand.selectedProperty());
+    getChildren().addAll(expand, fields);
   }
 
   private Node seriesOptions() {
@@ -119,8 +118,7 @@ final class UploadOptionsPane {
       seriesFields.put(key, field);
       (isColumn(key) ? columns : options).getChildren().addAll(label(key, field), field);
     }
-    options.visibleProperty().bind(series.selectedProperty());
-    options.managedProperty().bind(series.selectedProperty());
+    Nodes.showWhile(options, series.selectedProperty());
     return new VBox(6, columns, options);
   }
 
@@ -135,10 +133,6 @@ final class UploadOptionsPane {
     field.setAccessibleText(name.getText());
     field.setPromptText(texts.get("datasets.reading." + key + "Prompt"));
     return name;
-  }
-
-  Node node() {
-    return node;
   }
 
   /** Uploads files, or asks for a name first if they have none. */

@@ -205,7 +205,7 @@ public final class UploadPreviewViewModel {
                 texts.get("datasets.readAgain", now.name()),
                 progress -> api.change(now.id(), new UploadChange(null, next.fields())))
             .onSuccess(
-                (StagedUpload changed) -> {
+                changed -> {
                   if (isShown(now)) {
                     options = next;
                     onSuccess.run();
@@ -253,7 +253,7 @@ public final class UploadPreviewViewModel {
             BackgroundTask.of(
                     texts.get("datasets.publish", wanted),
                     progress -> typed ? saveAs(now, wanted) : saveUnderFreeName(now, wanted))
-                .onSuccess((StoreAnswer answer) -> saved.accept(now, answer))
+                .onSuccess(answer -> saved.accept(now, answer))
                 .onFailure(failure -> fail(now, controlOf(failure), "", failure)))
         .onEnd(() -> saving.set(false));
   }

@@ -3,58 +3,53 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Cards for the first active runs, and a link with the number of further ones. */
-final class ActiveRunCards {
+final class ActiveRunCards extends VBox {
   private static final int MAX_CARDS = 3;
 
   /** Three cards need more space than a small window has. */
   private static final double MIN_WIDTH_FOR_ALL = 900;
 
   private final PageContext context;
-  private final Translations texts;
+
   private final HBox cards = new HBox(16);
   private final Hyperlink more = new Hyperlink();
-  private final VBox node = new VBox(8, cards, more);
   private final Map<String, RunCard> shown = new LinkedHashMap<>();
   private List<RunView> active = List.of();
 
   ActiveRunCards(PageContext context) {
+    super(8);
     this.context = context;
-    this.texts = context.texts();
+
     more.setId("more-active");
     more.setOnAction(event -> context.navigation().open(PageName.MODELS));
     more.managedProperty().bind(more.visibleProperty());
     more.setVisible(false);
-    node.widthProperty().addListener((o, before, now) -> show(active));
-  }
-
-  Node node() {
-    return node;
+    getChildren().addAll(cards, more);
+    widthProperty().addListener((o, before, now) -> show(active));
   }
 
   void show(List<RunView> runs) {
     active = runs;
-    boolean narrow = node.getWidth() > 0 && node.getWidth() < MIN_WIDTH_FOR_ALL;
+    boolean narrow = getWidth() > 0 && getWidth() < MIN_WIDTH_FOR_ALL;
     int most = narrow ? MAX_CARDS - 1 : MAX_CARDS;
     more.setVisible(active.size() > most);
-    more.setText(texts.get("home.more", active.size() - most));
+    more.setText(context.texts().get("home.more", active.size() - most));
     List<RunView> few = active.stream().limit(most).toList();
     List<String> ids = few.stream().map(RunView::runId).toList();
     shown.entrySet().removeIf(entry -> closeIfGone(entry.getKey(), entry.getValue(), ids));
     for (RunView run : few) {
       shown.computeIfAbsent(run.runId(), id -> new RunCard(context, run)).show(run);
     }
-    List<Node> newCards = List.copyOf(shown.values());
-    node.setVisible(!few.isEmpty());
+    List<RunCard> newCards = List.copyOf(shown.values());
+    setVisible(!few.isEmpty());
     if (!cards.getChildren().equals(newCards)) {
       cards.getChildren().setAll(newCards);
     }

@@ -3,24 +3,23 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Navigation;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.DropInvitation;
 import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.page.runs.RunEntryTexts;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -41,13 +40,11 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
 /** The drop zone, what trains or waits now, and the latest models. */
-public final class HomePage extends TitledPage {
+public final class HomePage extends Page {
   private static final int MAX_WAITING = 5;
   private static final int MAX_ENDED = 8;
   private static final Duration REDRAW_INTERVAL = Duration.millis(250);
 
-  private final PageContext context;
-  private final Translations texts;
   private final ActiveRunCards active;
   private final VBox problems = new VBox(8);
   private final VBox waiting = new VBox();
@@ -59,14 +56,14 @@ public final class HomePage extends TitledPage {
   private final Timeline redrawTimer = new Timeline();
 
   public HomePage(PageContext context) {
-    super(PageName.HOME, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.HOME, context);
+
     this.active = new ActiveRunCards(context);
     this.waitingCard = new TitledCard(texts.get("home.waiting"), waiting);
     this.invitation = new DropInvitation(context);
     setBar(List.of(), List.of(Buttons.newTraining(context)));
     this.node = build();
+    setContent(node);
     redrawTimer.getKeyFrames().add(new KeyFrame(REDRAW_INTERVAL, event -> active.draw()));
     redrawTimer.setCycleCount(Timeline.INDEFINITE);
   }
@@ -78,17 +75,15 @@ public final class HomePage extends TitledPage {
     Map.of(problems, problems, waitingCard, waiting, endedCard, ended)
         .forEach(
             (part, lines) -> part.visibleProperty().bind(Bindings.isNotEmpty(lines.getChildren())));
-    VBox page = new VBox(problems, invitation, active.node(), waitingCard, endedCard);
+    VBox page = new VBox(problems, invitation, active, waitingCard, endedCard);
     page.getChildren().forEach(part -> part.managedProperty().bind(part.visibleProperty()));
     VBox.setVgrow(invitation, Priority.ALWAYS);
     page.getStyleClass().add("page");
-    ScrollPane scroll = new ScrollPane(page);
-    scroll.setFitToWidth(true);
-    return scroll;
+    return Nodes.scrolling(page);
   }
 
   private void refresh() {
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    ClusterSnapshot snapshot = context.snapshot();
     HomeViewModel runs = HomeViewModel.of(snapshot.runs(), snapshot.searches());
     invitation.setCompact(!snapshot.runs().isEmpty());
     node.setFitToHeight(snapshot.runs().isEmpty());
@@ -97,7 +92,7 @@ public final class HomePage extends TitledPage {
     fill(waiting, runs.waiting().stream().limit(MAX_WAITING), this::waitingLine);
     fill(ended, runs.ended().stream().limit(MAX_ENDED), this::endedLine);
     // Without an answer of the cluster, the last known problems would look like the present ones.
-    boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
+    boolean current = context.isConnected();
     fill(
         problems,
         Stream.ofNullable(current ? snapshot.cluster() : null)
@@ -108,7 +103,7 @@ public final class HomePage extends TitledPage {
   /** Unchanged lines stay, because a line that is replaced during a click loses the click. */
   private <T> void fill(VBox lines, Stream<T> next, Function<T, Node> line) {
     List<T> all = next.toList();
-    Object shown = List.of(all, context.connection().snapshot().get().datasets());
+    Object shown = List.of(all, context.snapshot().datasets());
     if (!shown.equals(lines.getUserData())) {
       lines.setUserData(shown);
       List<Node> nodes = all.stream().map(line).toList();
@@ -134,7 +129,7 @@ public final class HomePage extends TitledPage {
     ago.setAlignment(Pos.CENTER_RIGHT);
     Label score = new Label(new EstimateTexts(texts).figure(entry.run()));
     score.setMinWidth(Label.USE_PREF_SIZE);
-    DatasetNames names = context.connection().snapshot().get().datasets();
+    DatasetNames names = context.snapshot().datasets();
     String about = entry.group() == null ? names.of(entry.run()) : words.size(entry.group());
     Navigation go = context.navigation();
     Runnable open =
@@ -155,11 +150,6 @@ public final class HomePage extends TitledPage {
   }
 
   @Override
-  public Node node() {
-    return node;
-  }
-
-  @Override
   public void onShown() {
     context.connection().snapshot().addListener(clusterListener);
     context.connection().state().addListener(clusterListener);
@@ -173,10 +163,5 @@ public final class HomePage extends TitledPage {
     context.connection().state().removeListener(clusterListener);
     redrawTimer.stop();
     active.show(List.of());
-  }
-
-  @Override
-  public void close() {
-    onHidden();
   }
 }

@@ -9,6 +9,7 @@ import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ModelTypeColour;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.Sparkline;
 import io.trainyard.desktop.control.StatePill;
@@ -22,9 +23,9 @@ import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Objects;
+import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ final class RunCard extends VBox {
   private final KeyFigureLabel loss;
   private final KeyFigureLabel score;
   private final KeyFigureLabel speed;
-  private final KeyFigureLabel progress = new KeyFigureLabel("").alignRight();
+  private final KeyFigureLabel progress = new KeyFigureLabel("");
   private RunView run;
 
   RunCard(PageContext context, RunView run) {
@@ -71,19 +72,18 @@ final class RunCard extends VBox {
     Label model = LabelFactory.caption(new RunTexts(texts).model(run));
     model.setMinWidth(TYPE_WIDTH);
     HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
+    progress.setAlignment(Pos.CENTER_RIGHT);
     curve.setPrefHeight(CURVE_HEIGHT);
     curve.setMinHeight(CURVE_HEIGHT);
     for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
       keyFigureLabel.setMinWidth(FIGURE_WIDTH);
     }
-    speed.visibleProperty().bind(widthProperty().greaterThan(WIDTH_FOR_SPEED));
-    speed.managedProperty().bind(speed.visibleProperty());
+    Nodes.showWhile(speed, widthProperty().greaterThan(WIDTH_FOR_SPEED));
     HBox figures = new HBox(14, loss, score, speed, LabelFactory.spacer(), progress);
     getChildren().addAll(head, curve, meter, figures);
-    HBox.setHgrow(this, Priority.ALWAYS);
+    Nodes.fillWidth(this);
     setPrefWidth(320);
     setMinWidth(0);
-    setMaxWidth(Double.MAX_VALUE);
     ClickableNode.makeClickable(
         this, RunTexts.name(run), () -> context.navigation().openRun(run.runId()));
   }

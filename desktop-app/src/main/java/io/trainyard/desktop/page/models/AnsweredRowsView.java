@@ -3,24 +3,38 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.control.TextTable;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.Node;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Font;
 
 /** Rows with the answer first, then what to know about it, then the user's own cells. */
-final class AnsweredRowsView extends TextTable<List<String>> {
+final class AnsweredRowsView extends TableView<List<String>> {
   /** A table of recordings has a column for each step, and each column slows the view down. */
   private static final int MAX_OWN_COLUMNS = 40;
+
+  /** Measuring is slow, and the widest cell is nearly always among the longest. */
+  private static final int MEASURED = 10;
+
+  private static final double PADDING = 30;
+  private static final double MAX_WIDTH = 640;
 
   private final Translations texts;
 
   AnsweredRowsView(Translations texts) {
-    super(texts.get("models.file.answers"));
     this.texts = texts;
+    setAccessibleText(texts.get("models.file.answers"));
+    setPlaceholder(new Region());
+    getStyleClass().add("assessed-rows");
   }
 
   void show(AnsweredTable table, ModelDetails model) {
@@ -72,8 +86,7 @@ final class AnsweredRowsView extends TextTable<List<String>> {
       ownColumns.run();
     }
     if (table.first().stream().anyMatch(row -> !row.get(mark + 1).isEmpty())) {
-      addColumn(
-          texts.get("models.file.notes"), row -> new ImportNoteTexts(texts).of(row.get(mark + 1)));
+      addColumn(texts.get("models.file.notes"), row -> texts.importNotes().of(row.get(mark + 1)));
     }
   }
 
@@ -91,7 +104,7 @@ final class AnsweredRowsView extends TextTable<List<String>> {
         number
             ? texts.get("models.number", amount(row.get(at + 1)), amount(row.get(at + 2)))
             : texts.get("models.file.probability") + " " + percent(row.get(at + 1));
-    String notes = new ImportNoteTexts(texts).of(row.get(row.size() - 1));
+    String notes = texts.importNotes().of(row.get(row.size() - 1));
     return new VBox(
         2,
         LabelFactory.wrapped(number ? amount(row.get(at)) : row.get(at), "big-title", "answer"),
@@ -108,5 +121,32 @@ final class AnsweredRowsView extends TextTable<List<String>> {
 
   private String percent(String cell) {
     return cell.isEmpty() ? "" : texts.formats().percent(Double.parseDouble(cell));
+  }
+
+  /** Adds a column that fits the current items. Line breaks become spaces. */
+  private void addColumn(String title, Function<List<String>, String> text, String... styles) {
+    TableColumn<List<String>, String> column = new TableColumn<>(title);
+    column.setCellValueFactory(
+        cell -> new ReadOnlyStringWrapper(text.apply(cell.getValue()).replaceAll("\\s+", " ")));
+    column.setSortable(false);
+    column.setReorderable(false);
+    column.getStyleClass().addAll(styles);
+    Stream<String> longest =
+        getItems().stream()
+            .map(text)
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .limit(MEASURED);
+    double widest =
+        Stream.concat(Stream.of(title), longest)
+            .mapToDouble(AnsweredRowsView::width)
+            .max()
+            .orElse(0);
+    column.setPrefWidth(Math.min(MAX_WIDTH, PADDING + widest));
+    getColumns().add(column);
+  }
+
+  private static double width(String cell) {
+    return LabelFactory.width(cell.replaceAll("\\s+", " "), Font.font("Inter SemiBold", 13));
   }
 }

@@ -9,7 +9,6 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -38,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Lets a model answer a whole file, and shows the first rows. All answers wait in a temporary file
  * until they are saved or closed. Use it on the JavaFX thread.
  */
-final class AnsweredTableCard {
+final class AnsweredTableCard extends TitledCard {
   private static final Logger LOG = LoggerFactory.getLogger(AnsweredTableCard.class);
   private static final int MAX_NOTES = 3;
 
@@ -46,12 +44,11 @@ final class AnsweredTableCard {
   private final Translations texts;
   private final ModelApi api;
   private final Label summary = LabelFactory.wrapped("", "answer-hint");
-  private final Label notes = LabelFactory.wrapped("", "caption");
+  private final Label notes = LabelFactory.optional("caption");
   private final Button save;
   private final AnsweredRowsView rows;
   private final VBox head = new VBox(2);
   private final StackPane body = new StackPane();
-  private final TitledCard card;
   private @Nullable RunningTask task;
   private @Nullable Path answers;
   private boolean ownHistory;
@@ -60,29 +57,24 @@ final class AnsweredTableCard {
   private record Answers(AnsweredTable table, Optional<ItemDrawing> drawing) {}
 
   AnsweredTableCard(PageContext context, ModelApi api, Runnable close) {
+    super(context.texts().get("models.file.answers"));
     this.context = context;
     this.texts = context.texts();
     this.api = api;
     this.rows = new AnsweredRowsView(texts);
     this.save = Buttons.primary(Material2MZ.SAVE_ALT, texts.get("models.file.save"), () -> {});
     save.getStyleClass().add("small");
-    notes.managedProperty().bind(notes.textProperty().isNotEmpty());
     VBox.setVgrow(body, Priority.ALWAYS);
-    card =
-        new TitledCard(texts.get("models.file.answers"), head, body)
-            .withAction(save)
-            .withAction(Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close));
-    card.getStyleClass().add("file-answers");
-  }
-
-  Node node() {
-    return card;
+    getChildren().addAll(head, body);
+    withAction(save)
+        .withAction(Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close));
+    getStyleClass().add("file-answers");
   }
 
   /** Says that these files are being answered. */
   void reset(ModelRow model, List<Path> files) {
     ownHistory = files.isEmpty();
-    card.note()
+    note()
         .setText(
             files.size() == 1 ? files.get(0).getFileName() + " · " + model.name() : model.name());
     summary.setText(texts.get(model.encoder() == null ? "models.asking" : "models.askingEncoder"));
@@ -105,7 +97,7 @@ final class AnsweredTableCard {
             BackgroundTask.of(
                     texts.get("models.sorting", model.name()),
                     progress -> withDrawing(answer(model, file, progress), details, file))
-                .onSuccess((Answers found) -> show(found, model, details, file))
+                .onSuccess(found -> show(found, model, details, file))
                 .onFailure(failed));
     task = started;
     // The status bar can cancel it, too.
@@ -156,7 +148,7 @@ final class AnsweredTableCard {
         table.notes().stream()
             // The summary has this count, in the language of the window.
             .filter(note -> !countsUnfamiliarItems(note))
-            .map(new ImportNoteTexts(texts)::of)
+            .map(texts.importNotes()::of)
             .toList();
     notes.setText(
         String.join("\n", sentences.subList(0, Math.min(MAX_NOTES, sentences.size())))
@@ -168,8 +160,8 @@ final class AnsweredTableCard {
     AnswerSaving.Content content = destination -> copy(table.file(), destination);
     save.setOnAction(
         ownHistory
-            ? event -> saving.saveForecast(card, model.name(), content)
-            : event -> saving.save(card, source, content));
+            ? event -> saving.saveForecast(this, model.name(), content)
+            : event -> saving.save(this, source, content));
   }
 
   private static boolean countsUnfamiliarItems(String sentence) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class FileAnswers {
   private final PageContext context;
   private final Translations texts;
-  private final ClassifiedPicturesViewModel pictures;
-  private final ClassifiedPicturesCard picturesCard;
+  private final ClassifiedFilesViewModel pictures;
+  private final ClassifiedFilesCard picturesCard;
   private final AnsweredTableCard tableCard;
   private final StackPane node = new StackPane();
   private @Nullable RunningTask recognising;
@@ -36,8 +36,8 @@ final class FileAnswers {
   FileAnswers(PageContext context, ModelApi api, Consumer<Path> openPicture, Runnable close) {
     this.context = context;
     this.texts = context.texts();
-    this.pictures = new ClassifiedPicturesViewModel(api, context.tasks(), texts);
-    this.picturesCard = new ClassifiedPicturesCard(pictures, context, openPicture, close);
+    this.pictures = new ClassifiedFilesViewModel(api, context.tasks(), texts);
+    this.picturesCard = new ClassifiedFilesCard(pictures, context, openPicture, close);
     this.tableCard = new AnsweredTableCard(context, api, close);
     node.setId("file-answers");
     node.setMinWidth(0);
@@ -52,7 +52,7 @@ final class FileAnswers {
   void start(ModelRow model, ModelDetails details, List<Path> given) {
     stop();
     tableCard.reset(model, given);
-    node.getChildren().setAll(tableCard.node());
+    node.getChildren().setAll(tableCard);
     recognising =
         context.start(
             BackgroundTask.unlisted(
@@ -61,7 +61,7 @@ final class FileAnswers {
                         new Given(
                             details.items().recognise(given),
                             FileToClassify.folderWithTable(given)))
-                .onSuccess((Given found) -> answer(model, details, found))
+                .onSuccess(found -> answer(model, details, found))
                 .onFailure(this::showFailure));
   }
 
@@ -87,7 +87,7 @@ final class FileAnswers {
     } else if (files instanceof GivenFiles.Items items) {
       pictures.start(model, items.files());
       picturesCard.show(model, items.thumbnails(), !details.tags().isEmpty());
-      node.getChildren().setAll(picturesCard.node());
+      node.getChildren().setAll(picturesCard);
     } else {
       tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));
     }

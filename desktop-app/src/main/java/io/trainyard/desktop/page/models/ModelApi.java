@@ -36,8 +36,8 @@ class ModelApi {
   }
 
   /** Classifies an image with the model of a run, or with its newest checkpoint. */
-  Prediction predict(String runId, byte[] picture) {
-    return client.get().models().predict(runId, PictureFile.of(picture));
+  Prediction predict(String runId, byte[] file) {
+    return client.get().models().predict(runId, PictureFile.of(file));
   }
 
   /** Classifies a row of a table, or the values of an item. */

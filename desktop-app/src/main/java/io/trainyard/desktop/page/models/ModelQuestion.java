@@ -19,11 +19,11 @@ sealed interface ModelQuestion {
   Subject asNewItem(TriedItemFiles files) throws IOException;
 
   /**
-   * A picture.
+   * A picture or a sound.
    *
-   * @param file creates the image file; called on a background thread
+   * @param file creates the file; called on a background thread
    */
-  record Picture(Supplier<byte[]> file) implements ModelQuestion {
+  record FileItem(Supplier<byte[]> file) implements ModelQuestion {
     @Override
     public Prediction ask(ModelApi api, String runId) {
       return api.predict(runId, file.get());

@@ -5,6 +5,7 @@ import io.trainyard.contract.token.TokenView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
@@ -27,8 +28,7 @@ final class NewTokenBox extends VBox {
   NewTokenBox(Translations texts) {
     this.texts = texts;
     getStyleClass().addAll("note-box", "warning");
-    visibleProperty().bind(Bindings.isNotEmpty(getChildren()));
-    managedProperty().bind(visibleProperty());
+    Nodes.showWhile(this, Bindings.isNotEmpty(getChildren()));
   }
 
   void show(NewToken created) {

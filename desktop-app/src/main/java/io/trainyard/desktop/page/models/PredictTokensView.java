@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -54,7 +55,7 @@ final class PredictTokensView extends VBox {
   private final TextField name = new TextField();
   private final ComboBox<String> scope = new ComboBox<>();
   private final Button create;
-  private final Label problem = LabelFactory.wrapped("", "field-hint");
+  private final Label problem = LabelFactory.optional("field-hint");
   private final NewTokenBox secret;
   private final Selection listing = new Selection();
   private final VBox list = new VBox();
@@ -80,9 +81,7 @@ final class PredictTokensView extends VBox {
     this.create = Buttons.primary(Material2AL.ADD, texts.get("models.token.create"), this::create);
     getStyleClass().add("predict-tokens");
     getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
-    problem.managedProperty().bind(problem.textProperty().isNotEmpty());
-    ScrollPane scroll = new ScrollPane(new VBox(8, secret, list));
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = Nodes.scrolling(new VBox(8, secret, list));
     setVgrow(scroll, Priority.ALWAYS);
     getChildren()
         .addAll(
@@ -102,7 +101,7 @@ final class PredictTokensView extends VBox {
     dialog.setTitle(texts.get("models.token.title"));
     dialog.setHeaderText(dialog.getTitle());
     DialogPane pane = dialog.getDialogPane();
-    PredictTokenApi api = new PredictTokenApi(context.connection()::client);
+    PredictTokenApi api = new PredictTokenApi(context::client);
     pane.setContent(
         new PredictTokensView(context, api, models, token -> confirm(texts, pane, token)));
     pane.getButtonTypes()

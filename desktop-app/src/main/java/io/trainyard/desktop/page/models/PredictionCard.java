@@ -8,6 +8,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.change.SimilarPicturesRow;
 import io.trainyard.desktop.page.models.PredictionViewModel.DetailsFailure;
 import io.trainyard.desktop.text.ClassAccuracyTexts;
@@ -43,11 +44,11 @@ final class PredictionCard extends VBox {
   private final Translations texts;
   private final Label name = LabelFactory.of("", "card-title");
   private final Label description = LabelFactory.wrapped("", "caption");
-  private final Label hint = LabelFactory.wrapped("", "answer-hint");
+  private final Label hint = LabelFactory.optional("answer-hint");
   private final Label source = LabelFactory.wrapped("", "caption");
   private final ProbabilityBars bars;
-  private final Label verdict = LabelFactory.wrapped("", "verdict");
-  private final Label answer = LabelFactory.wrapped("", "big-title", "answer");
+  private final Label verdict = LabelFactory.optional("verdict");
+  private final Label answer = LabelFactory.optional("big-title", "answer");
   private final PauseTransition patience = new PauseTransition(PATIENCE);
   private final VBox body;
   private final PredictionRemarks remarks;
@@ -77,16 +78,13 @@ final class PredictionCard extends VBox {
     }
     head.getStyleClass().add("card-head");
     this.retry = Buttons.of(texts.get("models.retry"), this::tryAgain);
-    retry.managedProperty().bind(retry.visibleProperty());
+    Nodes.collapseIfHidden(retry);
     this.remarks = new PredictionRemarks(texts);
     this.body = new VBox(6, answer, hint, retry, remarks, bars, similar);
     body.getStyleClass().add("prediction-body");
-    for (Label label : List.of(answer, hint, verdict)) {
-      label.managedProperty().bind(label.textProperty().isNotEmpty());
-    }
-    bars.managedProperty().bind(bars.visibleProperty());
-    ScrollPane scroll = new ScrollPane(body);
-    scroll.setFitToWidth(true);
+
+    Nodes.collapseIfHidden(bars);
+    ScrollPane scroll = Nodes.scrolling(body);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     VBox.setVgrow(scroll, Priority.ALWAYS);
     getChildren().addAll(head, description, verdict, scroll, source);
@@ -171,7 +169,7 @@ final class PredictionCard extends VBox {
     PredictedTags tags = result.tags();
     String value =
         tags != null
-            ? ClassifiedPicture.text(tags, texts)
+            ? ClassifiedFile.text(tags, texts)
             : number == null ? result.classes().get(0).label() : formats.amount(number.value());
     answer.setText(
         prediction
@@ -222,12 +220,12 @@ final class PredictionCard extends VBox {
     hint.setText(
         failure.map(DetailsFailure::failure).map(this::happened).orElseGet(() -> hintText(state)));
     retry.setVisible(failure.isPresent() || state instanceof PredictionState.Failed);
-    hint.getStyleClass().remove("wrong");
-    if (failure.isPresent()
-        || state instanceof PredictionState.Failed
-        || !state.unreadableColumns().isEmpty()) {
-      hint.getStyleClass().add("wrong");
-    }
+    Nodes.mark(
+        hint,
+        "wrong",
+        failure.isPresent()
+            || state instanceof PredictionState.Failed
+            || !state.unreadableColumns().isEmpty());
   }
 
   private void tryAgain() {

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.model.Prediction;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.Optional;
@@ -60,7 +59,7 @@ final class PredictionViewModel {
 
   /** Whether similar training pictures follow the answer to the question. */
   boolean findsSimilar() {
-    return question instanceof ModelQuestion.Picture
+    return question instanceof ModelQuestion.FileItem
         && details.get().map(known -> known.items().hasSimilarItems()).orElse(true)
         && row.get().encoder() != null
         && !row.get().learning();
@@ -91,7 +90,7 @@ final class PredictionViewModel {
     String run = runId();
     tasks.start(
         BackgroundTask.unlisted(run, progress -> api.details(run))
-            .onSuccess((ModelDetails loaded) -> setDetails(loaded, onEnd))
+            .onSuccess(loaded -> setDetails(loaded, onEnd))
             .onFailure(failure -> detailsFailed(failure, onEnd)));
   }
 
@@ -149,8 +148,8 @@ final class PredictionViewModel {
     String run = runId();
     tasks.start(
         BackgroundTask.unlisted(run, progress -> newest.ask(api, run))
-            .onSuccess(this::predicted)
-            .onFailure(this::failed));
+            .onSuccess(answer -> finish(new PredictionState.Predicted(answer)))
+            .onFailure(failure -> finish(new PredictionState.Failed(failure))));
   }
 
   /** Removes the question and ignores the running request. */
@@ -159,14 +158,6 @@ final class PredictionViewModel {
     similar.clear();
     nextQuestion = null;
     state.set(new PredictionState.NoQuestion());
-  }
-
-  private void predicted(Prediction prediction) {
-    finish(new PredictionState.Predicted(prediction));
-  }
-
-  private void failed(Exception failure) {
-    finish(new PredictionState.Failed(failure));
   }
 
   private void finish(PredictionState result) {
@@ -181,7 +172,7 @@ final class PredictionViewModel {
       ask(waiting);
     } else if (result instanceof PredictionState.Predicted
         && findsSimilar()
-        && question instanceof ModelQuestion.Picture picture) {
+        && question instanceof ModelQuestion.FileItem picture) {
       similar.find(picture);
     }
   }

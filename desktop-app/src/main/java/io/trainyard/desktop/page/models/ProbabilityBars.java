@@ -5,6 +5,7 @@ import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.text.LocalFormats;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
@@ -92,12 +92,8 @@ final class ProbabilityBars extends GridPane {
       meter.show(one.probability());
       share.setText(formats.percent(one.probability()));
       meter.setAccessibleText(one.label() + " " + share.getText());
-      for (Node node : List.of(meter, share)) {
-        node.getStyleClass().remove("best");
-        if (best) {
-          node.getStyleClass().add("best");
-        }
-      }
+      Nodes.mark(meter, "best", best);
+      Nodes.mark(share, "best", best);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
@@ -36,8 +36,9 @@ final class SaveModelMenu extends MenuButton {
     setId("save-model");
     setMinWidth(USE_PREF_SIZE);
     for (ModelFormat format : ModelFormat.values()) {
-      MenuItem item = new MenuItem(texts.get(format.titleKey()));
-      item.setOnAction(event -> save(Objects.requireNonNull(shown), format));
+      MenuItem item =
+          Buttons.menuItem(
+              texts.of("models.save.", format), () -> save(Objects.requireNonNull(shown), format));
       item.setUserData(format);
       getItems().add(item);
     }
@@ -80,7 +81,7 @@ final class SaveModelMenu extends MenuButton {
     String title = texts.get("models.saved");
     if (row.isForecast()) {
       String text = file + "\n" + ForecastNotices.containsHistory(texts);
-      context.notifications().show(UserNotifications.Kind.WARNING, title, text);
+      context.warn(title, text);
     } else {
       context.succeeded(title, texts.get(format.savedKey(), file));
     }

@@ -22,7 +22,7 @@ final class SimilarPicturesViewModel {
   private final ModelApi api;
   private final TaskRunner tasks;
   private final ReadOnlyObjectWrapper<Found> found = new ReadOnlyObjectWrapper<>(Found.NOTHING);
-  private ModelQuestion.@Nullable Picture wanted;
+  private ModelQuestion.@Nullable FileItem wanted;
   private boolean pending;
 
   SimilarPicturesViewModel(String runId, ModelApi api, TaskRunner tasks) {
@@ -41,7 +41,7 @@ final class SimilarPicturesViewModel {
     found.set(Found.NOTHING);
   }
 
-  void find(ModelQuestion.Picture picture) {
+  void find(ModelQuestion.FileItem picture) {
     wanted = picture;
     if (pending) {
       return;
@@ -50,11 +50,11 @@ final class SimilarPicturesViewModel {
     tasks.start(
         BackgroundTask.unlisted(
                 runId, progress -> new Found(api.similar(runId, picture.file().get()), null))
-            .onSuccess((Found result) -> finish(picture, result))
+            .onSuccess(result -> finish(picture, result))
             .onFailure(failure -> finish(picture, new Found(List.of(), failure))));
   }
 
-  private void finish(ModelQuestion.Picture picture, Found result) {
+  private void finish(ModelQuestion.FileItem picture, Found result) {
     pending = false;
     if (picture.equals(wanted)) {
       found.set(result);

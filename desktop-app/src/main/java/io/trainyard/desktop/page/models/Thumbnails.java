@@ -9,24 +9,20 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.image.Image;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Small images of files, loaded in the background. Keeps those that were used last. */
 public final class Thumbnails {
-  private static final Logger LOG = LoggerFactory.getLogger(Thumbnails.class);
   private static final int MAX_KEPT = 400;
 
   /** Leaves threads for other tasks. */
   private static final int MAX_LOADING = 3;
 
   /** Twice the displayed size, for sharp pictures on high-resolution screens. */
-  private static final double SIZE = 2 * ClassifiedPictureCell.PICTURE_SIZE;
+  private static final double SIZE = 2 * ClassifiedFileCell.PICTURE_SIZE;
 
   private final TaskRunner tasks;
   private final Deque<Path> wanted = new ArrayDeque<>();
@@ -63,9 +59,8 @@ public final class Thumbnails {
       tasks
           .start(
               BackgroundTask.unlisted(file.toString(), progress -> PicturePreview.of(file, SIZE))
-                  .onSuccess((Optional<Image> loaded) -> loaded.ifPresent(image::set))
-                  .onFailure(
-                      failure -> LOG.atDebug().setCause(failure).log("A thumbnail cannot be made")))
+                  .onSuccess(loaded -> loaded.ifPresent(image::set))
+                  .orLog("A thumbnail cannot be made"))
           .onEnd(
               () -> {
                 loading--;

@@ -98,8 +98,8 @@ final class TriedModels implements Questions {
   }
 
   @Override
-  public void askPicture(Supplier<byte[]> file) {
-    ask(new ModelQuestion.Picture(file));
+  public void askFile(Supplier<byte[]> file) {
+    ask(new ModelQuestion.FileItem(file));
   }
 
   @Override
@@ -113,7 +113,7 @@ final class TriedModels implements Questions {
   }
 
   @Override
-  public Function<byte[], HeardClip> listener() {
+  public Function<byte[], HeardClip> clipDecoder() {
     String run = leading().orElseThrow().runId();
     return file -> api.clip(run, file);
   }

@@ -12,6 +12,7 @@ import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.change.DatasetChanges;
@@ -85,9 +86,9 @@ final class AssessmentCard {
       case FORECAST -> forecast.drawing(ForecastSketch::ofForecast);
       case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
       case ERRORS -> errors;
-      case CLASSES -> classes.node();
+      case CLASSES -> classes;
       case MISTAKES -> mistakes;
-      case COLUMNS -> columns.node();
+      case COLUMNS -> columns;
       case MEMBERS -> new VBox(members);
       case THRESHOLD -> threshold;
       case CONFUSION -> confusion;
@@ -107,7 +108,7 @@ final class AssessmentCard {
   }
 
   private void showOnly(Node message) {
-    tabs.values().forEach(tab -> CardTabs.offer(tab, false));
+    tabs.values().forEach(tab -> Nodes.setShown(tab, false));
     card.tools().body(message);
   }
 
@@ -181,7 +182,7 @@ final class AssessmentCard {
   }
 
   private boolean offer(Tab tab, boolean offered) {
-    CardTabs.offer(button(tab), offered);
+    Nodes.setShown(button(tab), offered);
     return offered;
   }
 

@@ -14,7 +14,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Names with a bar and figures, below headings. Use it on the JavaFX thread. */
-final class BarList extends ScrollPane {
+class BarList extends ScrollPane {
   private static final double NAME_WIDTH = 220;
 
   private final GridPane grid = new GridPane();

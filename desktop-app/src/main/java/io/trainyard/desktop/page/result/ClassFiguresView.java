@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Recall and precision of each class or tag, the lowest recall first. Items that are drawn, such as
  * photos, stand below their class. Use it on the JavaFX thread.
  */
-final class ClassFiguresView {
+final class ClassFiguresView extends BarList {
   private static final int MAX_CLASSES = 100;
   private static final int MAX_SAMPLES = 10;
 
   private final DatasetChanges changes;
   private final Translations texts;
-  private final BarList list = new BarList();
   private boolean tags;
   private Runnable showAgain = () -> {};
 
@@ -38,16 +37,12 @@ final class ClassFiguresView {
     changes.versions().addListener((o, before, now) -> showAgain.run());
   }
 
-  Node node() {
-    return list;
-  }
-
   void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
     showAgain = () -> show(assessment, samples, ofTags);
     String plain = assessment.curve() == null ? "" : " " + texts.get("result.classes.noThreshold");
-    list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint") + plain);
-    list.add(
+    begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint") + plain);
+    add(
         heading(tags ? "tag" : "class"),
         heading("recall"),
         new Region(),
@@ -55,9 +50,9 @@ final class ClassFiguresView {
         new Region(),
         BarList.figure(texts.get("result.classes.found"), "caption"));
     if (tags) {
-      list.extend(
+      extend(
           BarList.figure(texts.get("result.classes.threshold"), "caption"),
-          BarList.figure(texts.get("result.classes.sureness"), "caption"));
+          BarList.figure(texts.get("result.classes.confidence"), "caption"));
     }
     assessment.classes().stream()
         .sorted(
@@ -80,7 +75,7 @@ final class ClassFiguresView {
             .map(drawing -> drawing.tile(texts))
             .toArray(Node[]::new);
     if (tiles.length > 0) {
-      list.addAcross(new TileLine(tiles), 1);
+      addAcross(new TileLine(tiles), 1);
     }
   }
 
@@ -89,7 +84,7 @@ final class ClassFiguresView {
   }
 
   private void add(ClassFigures one) {
-    list.add(
+    add(
         changes.versions().get().isPresent()
             ? new ClassMenu(changes, one.name())
             : LabelFactory.of(one.name(), "medium"),
@@ -102,7 +97,7 @@ final class ClassFiguresView {
             : BarList.figure(
                 texts.get("result.classes.items", one.correct(), one.items()), "caption"));
     if (tags) {
-      list.extend(percent(one.threshold()), percent(one.sureness()));
+      extend(percent(one.threshold()), percent(one.sureness()));
     }
   }
 

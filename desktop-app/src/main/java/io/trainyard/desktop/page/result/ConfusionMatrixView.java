@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ final class ConfusionMatrixView extends Region {
 
   private final Translations texts;
   private final CellListener onSelect;
-  private final Label hint = new Label();
+  private final Label hint = LabelFactory.placeholder("");
   private List<List<Integer>> counts = List.of();
   private List<String> names = List.of();
   private int selected = -1;
@@ -50,8 +51,7 @@ final class ConfusionMatrixView extends Region {
     setFocusTraversable(true);
     setAccessibleText(texts.get("run.confusion"));
     addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
-    hint.getStyleClass().add("chart-hint");
-    hint.setWrapText(true);
+
     getStyleClass().add("confusion");
   }
 
@@ -122,8 +122,7 @@ final class ConfusionMatrixView extends Region {
     double strength =
         actual == predicted ? 0.12 + 0.5 * share : Math.min(0.9, Math.sqrt(share) * 2);
     Color colour = actual == predicted ? correctColour : mistakeColour;
-    Label cell = new Label(count == 0 ? "" : Integer.toString(count));
-    cell.getStyleClass().add("confusion-cell");
+    Label cell = LabelFactory.of(count == 0 ? "" : Integer.toString(count), "confusion-cell");
     if (count >= LONG_NUMBER) {
       cell.getStyleClass().add("confusion-long");
     }

@@ -89,12 +89,7 @@ final class ConfusionView extends HBox {
               testItems(
                   id,
                   answer,
-                  context
-                      .connection()
-                      .client()
-                      .models()
-                      .testItems(run, actual, predicted)
-                      .positions()));
+                  context.client().models().testItems(run, actual, predicted).positions()));
     } else {
       items.show(id, List.of(), filter);
     }
@@ -103,9 +98,7 @@ final class ConfusionView extends HBox {
   /** Such an old model has stored no answers, so the master has asked it for some. Blocks. */
   private ItemList testItems(String id, String answer, List<Long> at) {
     List<ItemSample> found =
-        at.isEmpty()
-            ? List.of()
-            : context.connection().client().datasets().items(id, "test", at).samples();
+        at.isEmpty() ? List.of() : context.client().datasets().items(id, "test", at).samples();
     return new ItemList(
         id,
         found.size(),

@@ -45,7 +45,7 @@ final class ForecastView extends VBox {
   private final Translations texts;
   private final ComboBox<ForecastChart> series = new ComboBox<>();
   private final Label shortened = LabelFactory.caption("");
-  private final Label figures = LabelFactory.wrapped("", "note-text");
+  private final Label figures = LabelFactory.optional("note-text");
   private final Map<String, String> figuresByName = new HashMap<>();
   private final Button save;
   private final HBox tools;
@@ -71,7 +71,6 @@ final class ForecastView extends VBox {
     tools = LabelFactory.line(10, name, series, save);
     setVgrow(plot, Priority.ALWAYS);
     figures.setId("series-figures");
-    figures.managedProperty().bind(figures.textProperty().isNotEmpty());
     getChildren().addAll(figures, plot, legend());
   }
 
@@ -124,7 +123,6 @@ final class ForecastView extends VBox {
   /** Blocks. Has all series, also those without a chart. */
   void write(RunView run, Path file) {
     context
-        .connection()
         .client()
         .models()
         .predictTable(run.runId(), ForecastItems.ownHistory(), file, TransferProgress.NONE);

@@ -7,35 +7,29 @@ import io.trainyard.desktop.text.Translations;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
-import javafx.scene.Node;
 
 /** The columns of a table on which a model relies most. Use it on the JavaFX thread. */
-final class ImportanceView {
+final class ImportanceView extends BarList {
   private static final int MAX_COLUMNS = 100;
 
   /** A few shuffles support no more. */
   private static final MathContext DIGITS = new MathContext(2);
 
   private final Translations texts;
-  private final BarList list = new BarList();
 
   ImportanceView(Translations texts) {
     this.texts = texts;
   }
 
-  Node node() {
-    return list;
-  }
-
   void show(List<ColumnImportance> columns, ScoreMetric metric) {
-    list.begin(texts.get("result.columns.hint." + metric.word()));
+    begin(texts.get("result.columns.hint." + metric.word()));
     double most = columns.stream().mapToDouble(ColumnImportance::loss).max().orElse(0);
     columns.stream().limit(MAX_COLUMNS).forEach(column -> add(column, most, metric));
   }
 
   private void add(ColumnImportance column, double most, ScoreMetric metric) {
     boolean matters = column.loss() > column.noise();
-    list.add(
+    add(
         LabelFactory.of(column.column(), matters ? "medium" : "muted"),
         BarList.bar(matters ? column.loss() / most : 0),
         matters

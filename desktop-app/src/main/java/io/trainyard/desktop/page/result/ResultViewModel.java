@@ -1,9 +1,7 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.client.RunsClient;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -23,8 +21,6 @@ import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The assessment of a run's model, and what the user does about it. Use it on the JavaFX thread.
@@ -33,8 +29,6 @@ final class ResultViewModel {
 
   /** A model without a threshold answers the more probable class. */
   static final double NO_THRESHOLD = 0.5;
-
-  private static final Logger LOG = LoggerFactory.getLogger(ResultViewModel.class);
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<Optional<Assessment>> assessment =
@@ -84,7 +78,7 @@ final class ResultViewModel {
     context.start(
         BackgroundTask.unlisted(shown.runId(), progress -> fetch(shown))
             .onSuccess(
-                (Loaded loaded) ->
+                loaded ->
                     ifShown(
                         shown,
                         () -> {
@@ -99,15 +93,16 @@ final class ResultViewModel {
     RunView shown = Objects.requireNonNull(run);
     String dataset = Objects.requireNonNullElse(shown.datasetId(), shown.dataset());
     context.start(
-        BackgroundTask.unlisted(dataset, progress -> client().datasets().samples(dataset))
-            .onSuccess((SampleList list) -> ifShown(shown, () -> show.accept(list.samples())))
-            .onFailure(cause -> LOG.atDebug().setCause(cause).log("A result shows no samples")));
+        BackgroundTask.unlisted(dataset, progress -> context.client().datasets().samples(dataset))
+            .onSuccess(list -> ifShown(shown, () -> show.accept(list.samples())))
+            .orLog("A result shows no samples"));
   }
 
   private Loaded fetch(RunView of) {
     try {
-      Assessment found = client().models().assessment(of.runId(), 0, 0);
-      Double stored = found.curve() == null ? null : client().models().find(of.runId()).threshold();
+      Assessment found = context.client().models().assessment(of.runId(), 0, 0);
+      Double stored =
+          found.curve() == null ? null : context.client().models().find(of.runId()).threshold();
       return new Loaded(found, Objects.requireNonNullElse(stored, NO_THRESHOLD));
     } catch (TrainyardException e) {
       if (!isNotFound(e)) {
@@ -122,7 +117,8 @@ final class ResultViewModel {
   /** If the dataset was deleted, the classes keep their numbers. */
   private List<String> classNames(RunView of) {
     try {
-      return client()
+      return context
+          .client()
           .datasets()
           .find(Objects.requireNonNullElse(of.datasetId(), of.dataset()))
           .labels();
@@ -141,23 +137,17 @@ final class ResultViewModel {
   void storeThreshold(double value) {
     request(
         "result.threshold.store",
-        id -> client().models().setThreshold(id, value),
+        id -> context.client().models().setThreshold(id, value),
         model -> threshold.set(Objects.requireNonNullElse(model.threshold(), NO_THRESHOLD)));
   }
 
   /** Starts the run that a finding proposes, and opens it. */
   void train(Remedy remedy) {
-    request(
-        "result.remedy.train",
-        id -> start(remedy, id),
-        created -> {
-          context.connection().updateRun(created);
-          context.navigation().openRun(created.runId());
-        });
+    request("result.remedy.train", id -> start(remedy, id), context::openNewRun);
   }
 
   private RunView start(Remedy remedy, String runId) {
-    RunsClient runs = client().runs();
+    RunsClient runs = context.client().runs();
     return remedy
         .continueRequest()
         .map(more -> runs.proceed(runId, more))
@@ -180,9 +170,5 @@ final class ResultViewModel {
     if (run != null && run.runId().equals(asked.runId())) {
       action.run();
     }
-  }
-
-  private TrainyardClient client() {
-    return context.connection().client();
   }
 }

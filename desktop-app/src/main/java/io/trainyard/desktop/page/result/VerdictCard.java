@@ -8,6 +8,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
@@ -21,7 +22,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** How good a model is, and what to do next. Use it on the JavaFX thread. */
@@ -30,7 +30,7 @@ final class VerdictCard extends VBox {
   private final EstimateTexts words;
   private final Consumer<Remedy> apply;
   private final Node improvement;
-  private final Label threshold = LabelFactory.wrapped("", "note-text");
+  private final Label threshold = LabelFactory.optional("note-text");
   private VBox statement = new VBox();
   private boolean forecast;
 
@@ -46,7 +46,6 @@ final class VerdictCard extends VBox {
     this.apply = apply;
     getStyleClass().addAll("run-card", "verdict-card");
     setMinHeight(USE_PREF_SIZE);
-    threshold.managedProperty().bind(threshold.textProperty().isNotEmpty());
   }
 
   void show(RunResult result) {
@@ -101,8 +100,7 @@ final class VerdictCard extends VBox {
 
   private Node line(Finding finding) {
     Label text = LabelFactory.wrapped(words.finding(finding), "note-text");
-    text.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(text, Priority.ALWAYS);
+    Nodes.fillWidth(text);
     HBox line = LabelFactory.line(16, text);
     line.getStyleClass().add(finding.leadsTheVerdict() ? "leading-finding" : "finding");
     Remedy remedy = finding.remedy();
@@ -116,8 +114,7 @@ final class VerdictCard extends VBox {
   }
 
   private Button button(String title, Remedy remedy) {
-    Button button = Buttons.of(title, () -> apply.accept(remedy));
-    button.getStyleClass().add("small");
+    Button button = Buttons.small(title, () -> apply.accept(remedy));
     if (!remedy.request().isEmpty() && !remedy.action().equals(Remedy.THRESHOLD)) {
       button.setTooltip(
           new Tooltip(

@@ -4,6 +4,7 @@ import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -42,8 +43,7 @@ public record ChartFactory(PageContext context, SharedChartSettings chartSetting
         .addListener(
             (p, before, now) -> chartSettings.axis().set(now ? Axis.TIME : Axis.ITERATION));
     Button reset = new Button(texts.get("run.resetZoom"));
-    reset.visibleProperty().bind(chartSettings.zoom().isNotNull());
-    reset.managedProperty().bind(reset.visibleProperty());
+    Nodes.showWhile(reset, chartSettings.zoom().isNotNull());
     reset.setOnAction(event -> chartSettings.zoom().set(null));
     List<ButtonBase> all = List.of(logarithmic, time, reset);
     all.forEach(button -> button.getStyleClass().add("tool"));
@@ -53,11 +53,9 @@ public record ChartFactory(PageContext context, SharedChartSettings chartSetting
   /** The slider for the smoothing, shown in a card above a width, and its name if that fits. */
   public Node[] smoothing(Region card, double leastWidth) {
     Label name = LabelFactory.of(context.texts().get("run.smoothing.name"), "card-note");
-    name.visibleProperty().bind(card.widthProperty().greaterThan(leastWidth + NAME_WIDTH));
-    name.managedProperty().bind(name.visibleProperty());
+    Nodes.showWhile(name, card.widthProperty().greaterThan(leastWidth + NAME_WIDTH));
     Slider slider = slider(context.texts());
-    slider.visibleProperty().bind(card.widthProperty().greaterThan(leastWidth));
-    slider.managedProperty().bind(slider.visibleProperty());
+    Nodes.showWhile(slider, card.widthProperty().greaterThan(leastWidth));
     return new Node[] {name, slider};
   }
 

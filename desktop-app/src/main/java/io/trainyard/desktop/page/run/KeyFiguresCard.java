@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +32,11 @@ final class KeyFiguresCard extends GridPane {
         .addListener(
             (o, before, now) -> pseudoClassStateChanged(NARROW, now.doubleValue() < NARROW_WIDTH));
     for (int i = 0; i < WIDTHS.size(); i++) {
-      Cell cell = new Cell(new Label(), new Label(), new Label());
-      cell.title().getStyleClass().add("figure-title");
-      cell.value().getStyleClass().add("figure-value");
-      cell.caption().getStyleClass().add("figure-caption");
+      Cell cell =
+          new Cell(
+              LabelFactory.of("", "figure-title"),
+              LabelFactory.of("", "figure-value"),
+              LabelFactory.of("", "figure-caption"));
       VBox box = new VBox(cell.title(), cell.value(), cell.caption());
       box.setMinWidth(0);
       ColumnConstraints column = new ColumnConstraints();

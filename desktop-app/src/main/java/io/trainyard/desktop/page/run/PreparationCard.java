@@ -21,14 +21,13 @@ final class PreparationCard extends VBox {
   private final Label step = LabelFactory.strong("");
   private final Label left = LabelFactory.muted("");
   private final ProgressMeter meter = new ProgressMeter();
-  private final Label choice = LabelFactory.wrapped("", "muted");
+  private final Label choice = LabelFactory.optional("muted");
 
   PreparationCard(Translations texts) {
     this.texts = texts;
     getStyleClass().add("card");
     setId("preparation");
     setMinHeight(USE_PREF_SIZE);
-    choice.managedProperty().bind(choice.textProperty().isNotEmpty());
     getChildren().addAll(LabelFactory.line(10, step, LabelFactory.spacer(), left), meter, choice);
     managedProperty().bind(visibleProperty());
     setVisible(false);

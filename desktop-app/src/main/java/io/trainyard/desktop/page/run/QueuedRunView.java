@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.PreparationProgress;
@@ -74,8 +75,7 @@ final class QueuedRunView extends HBox {
   void show(RunView run, List<RunView> all) {
     int at = placeOf(run, all);
     long queued = all.stream().filter(other -> other.state() == RunState.QUEUED).count();
-    place.setVisible(at > 0);
-    place.setManaged(at > 0);
+    Nodes.setShown(place, at > 0);
     place.show(texts.get("run.figure.of", at, queued));
     // A paused run waits for no other.
     others.setVisible(at > 0);

@@ -27,10 +27,9 @@ final class RateUndoBar extends HBox {
     super(12);
     this.texts = texts;
     Button undo =
-        Buttons.of(texts.get("run.action.undo"), () -> undo(viewModel.run().get(), commands));
+        Buttons.small(texts.get("run.action.undo"), () -> undo(viewModel.run().get(), commands));
     undo.setId("undo-rate");
-    undo.getStyleClass().add("small");
-    undo.setMinWidth(USE_PREF_SIZE);
+
     setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
     getChildren().addAll(text, LabelFactory.spacer(), undo);

@@ -11,6 +11,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
@@ -20,7 +21,6 @@ import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -28,7 +28,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -42,7 +41,7 @@ final class RunDetailsCard {
   private final PageContext context;
   private final Translations texts;
   private final FlowPane configuration = new FlowPane(48, 9);
-  private final Label modelChoice = LabelFactory.wrapped("", "muted");
+  private final Label modelChoice = LabelFactory.optional("muted");
   private final VBox attempts = new VBox();
   private final LogCard log;
 
@@ -64,7 +63,6 @@ final class RunDetailsCard {
     this.texts = context.texts();
     this.card = new PanelCard(choice);
     Node settings = scrolled(new VBox(12, modelChoice, configuration));
-    modelChoice.managedProperty().bind(modelChoice.textProperty().isNotEmpty());
     Node attemptsPane = scrolled(attempts);
     choice.add(texts.get("run.log"), () -> show(log.lines(), log.tools()));
     choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
@@ -78,8 +76,7 @@ final class RunDetailsCard {
 
   private static ScrollPane scrolled(Pane content) {
     content.getStyleClass().add("facts");
-    ScrollPane pane = new ScrollPane(content);
-    pane.setFitToWidth(true);
+    ScrollPane pane = Nodes.scrolling(content);
     pane.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     pane.getStyleClass().add("facts-pane");
     return pane;
@@ -101,12 +98,11 @@ final class RunDetailsCard {
   private List<Fact> facts(RunView run) {
     LocalFormats formats = texts.formats();
     List<Fact> facts = new ArrayList<>();
-    String dataset = context.connection().snapshot().get().datasets().of(run);
+    String dataset = context.snapshot().datasets().of(run);
     fact(facts, "model", new RunTexts(texts).model(run));
     fact(facts, "dataset", dataset);
     HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
-    WorkerFacts workers =
-        new WorkerFacts(texts, run, context.connection().snapshot().get().lostWorkers());
+    WorkerFacts workers = new WorkerFacts(texts, run, context.snapshot().lostWorkers());
     workers.workers().ifPresent(text -> fact(facts, "workers", text));
     workers.threads().ifPresent(text -> fact(facts, "threads", text));
     workers.speeds().forEach((worker, speed) -> facts.add(new Fact(worker, speed)));
@@ -132,7 +128,7 @@ final class RunDetailsCard {
     }
     Lineage parent = run.parent();
     if (parent != null) {
-      String kind = texts.get("run.parent." + parent.kind().name().toLowerCase(Locale.ROOT));
+      String kind = texts.of("run.parent.", parent.kind());
       fact(facts, "parent", kind + " " + parent.runId());
     }
     Origin origin = run.origin();
@@ -170,10 +166,7 @@ final class RunDetailsCard {
           row(new Fact(texts.get("run.attempt", attempt.number(), worker), outcome(run, attempt))));
     }
     if (rows.isEmpty()) {
-      Label hint = new Label(texts.get("run.attempts.empty"));
-      hint.setWrapText(true);
-      hint.getStyleClass().add("chart-hint");
-      rows.add(hint);
+      rows.add(LabelFactory.placeholder(texts.get("run.attempts.empty")));
     }
     return rows;
   }
@@ -187,15 +180,12 @@ final class RunDetailsCard {
   }
 
   private Node row(Fact fact) {
-    Label name = new Label(fact.name());
-    name.getStyleClass().add("fact-name");
+    Label name = LabelFactory.of(fact.name(), "fact-name");
     name.setMinWidth(Region.USE_PREF_SIZE);
-    Region space = new Region();
-    HBox.setHgrow(space, Priority.ALWAYS);
-    Label value = new Label(fact.value());
-    value.getStyleClass().add("fact-value");
+
+    Label value = LabelFactory.of(fact.value(), "fact-value");
     value.setTooltip(new Tooltip(fact.value()));
-    HBox row = new HBox(name, space, value);
+    HBox row = new HBox(name, LabelFactory.spacer(), value);
     row.setPrefWidth(FACT_WIDTH);
     row.getStyleClass().add("fact");
     return row;

@@ -59,7 +59,7 @@ record RunFiles(
   }
 
   private RunsClient runs() {
-    return context.connection().client().runs();
+    return context.client().runs();
   }
 
   private void save(String ending, Writer writer) {

@@ -10,24 +10,22 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.RunItemsView;
 import io.trainyard.desktop.page.runs.command.RunCommand;
 import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -36,7 +34,6 @@ import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Side;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
@@ -53,12 +50,11 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The page of one run: its result, key figures, live charts, log, configuration and actions. */
-public final class RunPage extends TitledPage {
+public final class RunPage extends Page {
   private static final Duration REFRESH_INTERVAL = Duration.millis(250);
 
-  private final PageContext context;
   private final RunFiles files;
-  private final Translations texts;
+
   private final RunViewModel viewModel;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final KeyFiguresCard figures = new KeyFiguresCard();
@@ -95,9 +91,9 @@ public final class RunPage extends TitledPage {
       PageContext context,
       Consumer<String> browser,
       BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
-    super(PageName.MODELS, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.MODELS, context);
+    setContent(page);
+
     this.viewModel = new RunViewModel(context);
     this.chartPreferences = new ChartPreferences(context.preferences(), "run.view", chartSettings);
     this.charts = new RunChartsView(context, chartSettings);
@@ -129,8 +125,7 @@ public final class RunPage extends TitledPage {
       VBox.setVgrow(part, Priority.ALWAYS);
     }
 
-    Stream.of(figures, charts, queued, items, networkOnly, failure)
-        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+    Nodes.collapseIfHidden(figures, charts, queued, items, networkOnly, failure);
     Stream.of(queued, items, networkOnly, failure).forEach(part -> part.setVisible(false));
     page.getStyleClass().add("run-page");
     VBox.setVgrow(views, Priority.ALWAYS);
@@ -148,11 +143,8 @@ public final class RunPage extends TitledPage {
             RunCommand.STEER,
             RunCommand.CANCEL,
             RunCommand.RETRY)) {
-      Button button =
-          Buttons.of(
-              texts.get("run.action." + command.name().toLowerCase(Locale.ROOT)),
-              () -> execute(command));
-      button.managedProperty().bind(button.visibleProperty());
+      Button button = Buttons.of(texts.of("run.action.", command), () -> execute(command));
+      Nodes.collapseIfHidden(button);
       buttons.put(command, button);
     }
     more.setGraphic(new FontIcon(Material2MZ.MORE_HORIZ));
@@ -160,8 +152,7 @@ public final class RunPage extends TitledPage {
     more.setTooltip(new Tooltip(texts.get("run.more")));
     more.setId("run-more");
     more.setOnAction(event -> new ContextMenu(moreItems()).show(more, Side.BOTTOM, 0, 4));
-    setBar(
-        List.of(pill.node()), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
+    setBar(List.of(pill), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
     showActions();
   }
 
@@ -179,9 +170,7 @@ public final class RunPage extends TitledPage {
   }
 
   private MenuItem item(String key, Runnable act) {
-    MenuItem item = new MenuItem(texts.get(key));
-    item.setOnAction(event -> act.run());
-    return item;
+    return Buttons.menuItem(texts.get(key), act);
   }
 
   private void execute(RunCommand command) {
@@ -200,7 +189,7 @@ public final class RunPage extends TitledPage {
   private void bind() {
     viewModel.title().addListener((property, before, now) -> setTitle(now));
     viewModel.run().addListener((property, before, now) -> runChanged(before, now));
-    viewModel.telemetry().addListener((property, before, now) -> log.show(now.logBook()));
+    viewModel.telemetry().addListener((property, before, now) -> log.show(now.logBuffer()));
 
     viewModel.flags().addListener((property, before, now) -> charts.flags(now));
   }
@@ -248,7 +237,7 @@ public final class RunPage extends TitledPage {
             run,
             viewModel.telemetry().get(),
             context.clock().instant(),
-            context.connection().snapshot().get().lostWorkers());
+            context.snapshot().lostWorkers());
     figures.show(now.all());
     preparation.show(run);
     // A run that continues has curves already.
@@ -264,7 +253,7 @@ public final class RunPage extends TitledPage {
       items.show(run);
     }
     if (waits) {
-      queued.show(run, context.connection().snapshot().get().runs());
+      queued.show(run, context.snapshot().runs());
     }
     chartSettings.expectedEnd().set(now.axisEnd());
     log.refresh();
@@ -283,7 +272,7 @@ public final class RunPage extends TitledPage {
     if (run != null) {
       ClipboardText.copy(TrainCommandLine.of(run));
       String copied = texts.get("run.reproduce.copied");
-      context.notifications().show(Kind.INFO, copied, TrainCommandLine.of(run));
+      context.inform(copied, TrainCommandLine.of(run));
     }
   }
 
@@ -291,11 +280,6 @@ public final class RunPage extends TitledPage {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds.get(0));
     }
-  }
-
-  @Override
-  public Node node() {
-    return page;
   }
 
   @Override

@@ -11,24 +11,19 @@ import io.trainyard.desktop.text.Translations;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a run and its worker; a tooltip shows the reason. Use it on the JavaFX thread. */
-final class RunStatePill {
+final class RunStatePill extends StatePill {
   private final Translations texts;
-  private final StatePill pill = new StatePill();
 
   RunStatePill(Translations texts) {
     this.texts = texts;
-    pill.setVisible(false);
-  }
-
-  StatePill node() {
-    return pill;
+    setVisible(false);
   }
 
   void show(@Nullable RunView run) {
-    pill.setVisible(run != null);
+    setVisible(run != null);
     if (run != null) {
-      pill.show(StatusTone.of(run), word(run));
-      pill.explain(ReasonTexts.of(texts, run));
+      show(StatusTone.of(run), word(run));
+      explain(ReasonTexts.of(texts, run));
     }
   }
 

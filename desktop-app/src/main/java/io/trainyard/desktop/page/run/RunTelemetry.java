@@ -133,7 +133,7 @@ public final class RunTelemetry implements FeedListener {
     return throughput;
   }
 
-  public LogBuffer logBook() {
+  public LogBuffer logBuffer() {
     return logs;
   }
 

@@ -76,14 +76,7 @@ public final class RunViewModel implements AutoCloseable {
     loading = false;
     checkpoints.clear();
     run.set(null);
-    title.set(
-        context
-            .connection()
-            .snapshot()
-            .get()
-            .run(id)
-            .map(RunTexts::name)
-            .orElse(RunTexts.shortId(id)));
+    title.set(context.snapshot().run(id).map(RunTexts::name).orElse(RunTexts.shortId(id)));
     RunTelemetry fresh = new RunTelemetry();
     telemetry.set(fresh);
     feed = context.live().follow(id, fresh);
@@ -122,7 +115,7 @@ public final class RunViewModel implements AutoCloseable {
     RunView from = summary;
     context.start(
         selection.guard(
-            BackgroundTask.unlisted(id, progress -> context.connection().client().runs().find(id))
+            BackgroundTask.unlisted(id, progress -> context.client().runs().find(id))
                 .onSuccess(
                     loaded -> {
                       loading = false;

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.CardTabs;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.change.ChangeBar;
@@ -89,10 +90,10 @@ final class RunViews extends VBox implements AutoCloseable {
   }
 
   private void takeNewItems() {
-    CardTabs.offer(addTab, false);
+    Nodes.setShown(addTab, false);
     // For a dataset that takes no items, the tab says why.
     InvalidationListener offer =
-        any -> CardTabs.offer(addTab, changes.versions().get().isPresent() || changes.refusesAll());
+        any -> Nodes.setShown(addTab, changes.versions().get().isPresent() || changes.refusesAll());
     changes.versions().addListener(offer);
     changes.limit().addListener(offer);
     addTab.selectedProperty().addListener((o, before, now) -> newItems.setActive(now));
@@ -130,14 +131,12 @@ final class RunViews extends VBox implements AutoCloseable {
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
     boolean answers =
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
-    CardTabs.offer(useTab, done);
-    CardTabs.offer(resultTab, done);
-    CardTabs.offer(tryTab, answers);
-    if (!done
-        && (before == null
-            || resultTab.isSelected()
-            || useTab.isSelected()
-            || (tryTab.isSelected() && !answers))) {
+    Nodes.setShown(useTab, done);
+    Nodes.setShown(resultTab, done);
+    Nodes.setShown(tryTab, answers);
+    boolean tabIsGone =
+        resultTab.isSelected() || useTab.isSelected() || (tryTab.isSelected() && !answers);
+    if (!done && (before == null || tabIsGone)) {
       trainingTab.setSelected(true);
     }
     if (now != null && answers) {

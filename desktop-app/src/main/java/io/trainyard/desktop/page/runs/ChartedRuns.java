@@ -8,10 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -73,7 +71,7 @@ final class ChartedRuns {
     wanted.stream()
         .limit(MOST)
         .filter(id -> !next.containsKey(id))
-        .forEach(id -> next.put(id, freeColour(next)));
+        .forEach(id -> next.put(id, ThemePalette.firstFree(next.values())));
     if (!next.equals(colours())) {
       colours.set(Map.copyOf(next));
     }
@@ -82,12 +80,6 @@ final class ChartedRuns {
   /** Each id once: the row of a group stands for its best run, which may have a row, too. */
   private Stream<String> ids() {
     return listed.get().map(RunView::runId).distinct();
-  }
-
-  private static int freeColour(Map<String, Integer> taken) {
-    TreeSet<Integer> free = new TreeSet<>(IntStream.range(0, MOST).boxed().toList());
-    free.removeAll(taken.values());
-    return free.first();
   }
 
   /** Hides the curve of a run, or shows it again. */

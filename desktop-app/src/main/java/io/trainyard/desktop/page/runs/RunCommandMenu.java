@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.page.runs.command.RunCommand;
 import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
 import io.trainyard.desktop.text.Translations;
@@ -11,29 +12,17 @@ import javafx.scene.control.MenuItem;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that apply to some rows of the runs table. Use it on the JavaFX thread. */
-final class RunCommandMenu {
-  private final Translations texts;
-  private final RunCommandExecutor commands;
-  private final Consumer<RunRow> open;
-  private final Supplier<@Nullable Window> window;
-
-  /**
-   * Creates the menu.
-   *
-   * @param open opens what a row shows
-   * @param window supplies the window over which dialogs appear
-   */
-  RunCommandMenu(
-      Translations texts,
-      RunCommandExecutor commands,
-      Consumer<RunRow> open,
-      Supplier<@Nullable Window> window) {
-    this.texts = texts;
-    this.commands = commands;
-    this.open = open;
-    this.window = window;
-  }
+/**
+ * The commands that apply to some rows of the runs table. Use it on the JavaFX thread.
+ *
+ * @param open opens what a row shows
+ * @param window supplies the window over which dialogs appear
+ */
+record RunCommandMenu(
+    Translations texts,
+    RunCommandExecutor commands,
+    Consumer<RunRow> open,
+    Supplier<@Nullable Window> window) {
 
   /** One item for each command that applies to at least one row; a hint if there is none. */
   List<MenuItem> items(List<RunRow> targets) {
@@ -43,11 +32,11 @@ final class RunCommandMenu {
       if (applicable > 0) {
         String title = title(command, targets);
         MenuItem item =
-            new MenuItem(
+            Buttons.menuItem(
                 applicable == targets.size()
                     ? title
-                    : texts.get("runs.command.some", title, applicable, targets.size()));
-        item.setOnAction(event -> execute(command, targets));
+                    : texts.get("runs.command.some", title, applicable, targets.size()),
+                () -> execute(command, targets));
         items.add(item);
       }
     }

@@ -115,7 +115,7 @@ final class RunCurves {
     tasks.start(
         BackgroundTask.unlisted(run.runId(), progress -> load(run))
             .onSuccess(
-                (Loaded loaded) -> {
+                loaded -> {
                   next.telemetry.set(loaded);
                   next.loadedFor = run;
                   loadEnded(next);

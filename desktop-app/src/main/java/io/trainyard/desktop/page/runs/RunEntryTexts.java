@@ -11,7 +11,6 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -33,9 +32,7 @@ public record RunEntryTexts(Translations texts) {
       return new RunTexts(texts).state(entry.run());
     }
     SearchView search = entry.group().search();
-    return search == null
-        ? ""
-        : texts.get("search.state." + search.state().name().toLowerCase(Locale.ROOT));
+    return search == null ? "" : texts.of("search.state.", search.state());
   }
 
   /** Shows the state in a pill. Call it only if the {@link #state} has a text. */

@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -19,7 +21,7 @@ import javafx.scene.layout.FlowPane;
 import org.jspecify.annotations.Nullable;
 
 /** Filters the runs table by text, state, model, dataset, tag and archive. Wraps its chips. */
-final class RunFilterBar {
+final class RunFilterBar extends FlowPane {
   private final Translations texts;
   private final RunTexts runTexts;
   private final Consumer<RunFilter> onChange;
@@ -29,7 +31,6 @@ final class RunFilterBar {
   private final MenuButton dataset;
   private final MenuButton tag;
   private final MenuButton archived;
-  private final FlowPane node = new FlowPane(6, 6);
   private RunFilter filter = RunFilter.ALL;
 
   /**
@@ -40,6 +41,7 @@ final class RunFilterBar {
    */
   RunFilterBar(
       Translations texts, Supplier<ClusterSnapshot> snapshot, Consumer<RunFilter> onChange) {
+    super(6, 6);
     this.texts = texts;
     this.runTexts = new RunTexts(texts);
     this.onChange = onChange;
@@ -78,14 +80,10 @@ final class RunFilterBar {
     text.setId("runs-filter");
     text.setStyle("-fx-min-height: 27; -fx-pref-height: 27; -fx-font-size: 12px;");
     text.textProperty().addListener((o, before, now) -> set(filter.withText(now)));
-    node.getChildren().addAll(text, state, model, dataset, tag, archived);
-    node.setMinWidth(0);
-    node.setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(text, state, model, dataset, tag, archived);
+    setMinWidth(0);
+    setAlignment(Pos.CENTER_LEFT);
     updateLabels();
-  }
-
-  FlowPane node() {
-    return node;
   }
 
   RunFilter filter() {
@@ -122,9 +120,7 @@ final class RunFilterBar {
   }
 
   private MenuItem item(String title, Supplier<RunFilter> next) {
-    MenuItem item = new MenuItem(title);
-    item.setOnAction(event -> set(next.get()));
-    return item;
+    return Buttons.menuItem(title, () -> set(next.get()));
   }
 
   private List<MenuItem> archivedItems() {
@@ -142,18 +138,11 @@ final class RunFilterBar {
     chip(dataset, "runs.chip.dataset", filter.dataset(), any);
     chip(tag, "runs.chip.tag", filter.tag(), any);
     archived.setText(texts.get(filter.archived() ? "runs.away" : "runs.current"));
-    mark(archived, filter.archived());
+    Nodes.mark(archived, "on", filter.archived());
   }
 
   private void chip(MenuButton chip, String key, @Nullable String value, String any) {
     chip.setText(texts.get(key, value == null ? any : value));
-    mark(chip, value != null);
-  }
-
-  static void mark(MenuButton chip, boolean on) {
-    chip.getStyleClass().remove("on");
-    if (on) {
-      chip.getStyleClass().add("on");
-    }
+    Nodes.mark(chip, "on", value != null);
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,7 @@ final class RunGroupingMenu {
   private void choose(RunGrouping next) {
     chosen = next;
     node.setText(title());
-    RunFilterBar.mark(node, !(next instanceof RunGrouping.BySearch));
+    Nodes.mark(node, "on", !(next instanceof RunGrouping.BySearch));
     onChange.accept(next);
   }
 
@@ -80,12 +82,6 @@ final class RunGroupingMenu {
     List<RunGrouping> offered =
         new ArrayList<>(List.of(new RunGrouping.BySearch(), new RunGrouping.None()));
     settings.differing(runs.get()).stream().map(RunGrouping.BySetting::new).forEach(offered::add);
-    return offered.stream().map(this::item).toList();
-  }
-
-  private MenuItem item(RunGrouping grouping) {
-    MenuItem item = new MenuItem(name(grouping));
-    item.setOnAction(event -> choose(grouping));
-    return item;
+    return offered.stream().map(one -> Buttons.menuItem(name(one), () -> choose(one))).toList();
   }
 }

@@ -3,18 +3,12 @@ package io.trainyard.desktop.page.runs;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts rows as the user chose, and keeps the runs of an unfolded group below its row. */
-final class RunRowOrder implements Comparator<RunRow> {
-  private final @Nullable Comparator<RunRow> chosen;
-
-  /**
-   * Creates the order.
-   *
-   * @param chosen the order of the sorted columns; null shows the newest first
-   */
-  RunRowOrder(@Nullable Comparator<RunRow> chosen) {
-    this.chosen = chosen;
-  }
+/**
+ * Sorts rows as the user chose, and keeps the runs of an unfolded group below its row.
+ *
+ * @param chosen the order of the sorted columns; null shows the newest first
+ */
+record RunRowOrder(@Nullable Comparator<RunRow> chosen) implements Comparator<RunRow> {
 
   @Override
   public int compare(RunRow a, RunRow b) {

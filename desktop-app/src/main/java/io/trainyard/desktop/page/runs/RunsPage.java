@@ -1,6 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.contract.model.ModelView;
+import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -8,13 +8,13 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.runs.command.RunCommand;
 import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
 import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,31 +33,23 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The page Models: all runs and their models in a table, with commands. A long list gets filters,
  * groups and charts.
  */
-public final class RunsPage extends TitledPage {
+public final class RunsPage extends Page {
   /** The name of {@link SavedView} in desktop.json. */
   public static final String VIEW = "runs.view";
-
-  private static final Logger LOG = LoggerFactory.getLogger(RunsPage.class);
-  private static final int MAX_COMPARED = 10;
 
   private static final int LONG_LIST = 12;
   private static final double WIDE = 900;
 
-  private final PageContext context;
-  private final Translations texts;
   private final Label count = LabelFactory.muted("");
   private final RunRows rows;
   private final RunsTable table;
@@ -88,7 +80,7 @@ public final class RunsPage extends TitledPage {
   public record SavedView(String groupedBy, boolean charts) {}
 
   public RunsPage(PageContext context) {
-    this(context, runId -> context.connection().client().runs().metrics(runId, RunCurves.POINTS));
+    this(context, runId -> context.client().runs().metrics(runId, RunCurves.POINTS));
   }
 
   /**
@@ -97,10 +89,10 @@ public final class RunsPage extends TitledPage {
    * @param metrics loads a selection of the metrics of a run; called by background threads
    */
   public RunsPage(PageContext context, Function<String, MetricHistory> metrics) {
-    super(PageName.MODELS, context.texts());
-    this.context = context;
-    this.texts = context.texts();
-    this.rows = new RunRows(() -> context.connection().snapshot().get().datasets());
+    super(PageName.MODELS, context);
+    setContent(node);
+
+    this.rows = new RunRows(() -> context.snapshot().datasets());
     ChartedRuns charted = new ChartedRuns();
     RunCurves curves = new RunCurves(metrics, context.tasks(), context.clock());
     this.table =
@@ -109,20 +101,18 @@ public final class RunsPage extends TitledPage {
             rows,
             new RunsTableColumns(context, rows, curves, charted).all(labels));
     this.tablePreferences = new RunsTablePreferences(context.preferences(), table);
-    RunSettings settings =
-        new RunSettings(texts, () -> context.connection().snapshot().get().datasets());
+    RunSettings settings = new RunSettings(texts, () -> context.snapshot().datasets());
     this.content =
         new TableWithCharts(
             texts,
-            table.node(),
+            table,
             new ListedRunsCharts(context, settings, curves, charted),
             charted,
             rows::matching,
             this::saveView);
     this.commands = new RunCommandExecutor(context);
     this.menu = new RunCommandMenu(texts, commands, this::open, () -> node.getScene().getWindow());
-    this.filters =
-        new RunFilterBar(texts, () -> context.connection().snapshot().get(), this::filter);
+    this.filters = new RunFilterBar(texts, context::snapshot, this::filter);
     this.grouping = new RunGroupingMenu(texts, settings, rows::runs, this::group);
     this.noRunsPanel = noRunsPanel();
     this.noMatchPanel = noMatchPanel();
@@ -155,23 +145,22 @@ public final class RunsPage extends TitledPage {
     columns.setText(texts.get("runs.columns"));
     columns.getItems().setAll(table.columnItems(this::savePreferences));
     List.of(actions, columns).forEach(button -> button.setMinWidth(MenuButton.USE_PREF_SIZE));
-    uncheckButton.managedProperty().bind(uncheckButton.visibleProperty());
+    Nodes.collapseIfHidden(uncheckButton);
     tools.setText(texts.get("runs.tools"));
     tools.setId("runs-tools");
     tools.getStyleClass().add("choice");
-    FlowPane toolBar = filters.node();
-    toolBar.getChildren().addAll(grouping.node(), content.button(), columns);
-    toolBar.visibleProperty().bind(tools.selectedProperty());
-    toolBar.managedProperty().bind(tools.selectedProperty());
+
+    filters.getChildren().addAll(grouping.node(), content.button(), columns);
+    Nodes.showWhile(filters, tools.selectedProperty());
     VBox bars =
-        new VBox(8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), tools), toolBar);
+        new VBox(8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), tools), filters);
     bars.getStyleClass().add("runs-bar");
-    VBox.setVgrow(content.node(), Priority.ALWAYS);
+    VBox.setVgrow(content, Priority.ALWAYS);
     node.getStyleClass().add("page");
     node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/runs/runs.css"));
-    node.getChildren().addAll(bars, content.node());
+    node.getChildren().addAll(bars, content);
   }
 
   private List<MenuItem> rowItems(RunRow row) {
@@ -187,9 +176,8 @@ public final class RunsPage extends TitledPage {
     actions.setOnShowing(event -> actions.getItems().setAll(actionItems()));
     actions.getItems().add(new MenuItem(""));
     table.enableRows(this::open, this::rowItems);
-    table.node().addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
+    table.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
     table
-        .node()
         .getSelectionModel()
         .getSelectedItems()
         .addListener((ListChangeListener<RunRow>) change -> selectionChanged());
@@ -205,7 +193,7 @@ public final class RunsPage extends TitledPage {
   }
 
   private void keyPressed(KeyEvent event) {
-    Optional<RunRow> one = Optional.ofNullable(table.node().getSelectionModel().getSelectedItem());
+    Optional<RunRow> one = Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     KeyCode key = event.getCode();
     if (key == KeyCode.ENTER) {
       one.ifPresent(this::open);
@@ -238,8 +226,9 @@ public final class RunsPage extends TitledPage {
   }
 
   private List<MenuItem> actionItems() {
-    MenuItem importItem = new MenuItem(texts.get("runs.import"));
-    importItem.setOnAction(event -> commands.importRuns(node.getScene().getWindow()));
+    MenuItem importItem =
+        Buttons.menuItem(
+            texts.get("runs.import"), () -> commands.importRuns(node.getScene().getWindow()));
     List<MenuItem> items = new ArrayList<>(menu.items(rows.commandTargets(table.selected())));
     items.addAll(List.of(new SeparatorMenuItem(), importItem));
     return items;
@@ -258,7 +247,7 @@ public final class RunsPage extends TitledPage {
     checkedCount.setText(checked == 0 ? "" : texts.get("runs.chosen", checked));
     uncheckButton.setVisible(checked > 0);
     int runs = targets().size();
-    compare.show(runs < 2 || runs > MAX_COMPARED ? texts.get("runs.compareReason", runs) : "");
+    compare.show(Comparison.allows(runs) ? "" : texts.get("runs.compareReason", runs));
   }
 
   private void filter(RunFilter filter) {
@@ -277,7 +266,7 @@ public final class RunsPage extends TitledPage {
     int all = rows.runs().size();
     int matching = rows.matching().size();
     count.setText(all == matching ? all(all) : texts.get("runs.count", all, matching));
-    table.node().setPlaceholder(rows.runs().isEmpty() ? noRunsPanel : noMatchPanel);
+    table.setPlaceholder(rows.runs().isEmpty() ? noRunsPanel : noMatchPanel);
     selectionChanged();
     content.update();
   }
@@ -319,37 +308,29 @@ public final class RunsPage extends TitledPage {
 
   private void loadLabels() {
     context.start(
-        BackgroundTask.unlisted(
-                VIEW, progress -> context.connection().client().models().list().models())
+        BackgroundTask.unlisted(VIEW, progress -> context.client().models().list().models())
             .onSuccess(
-                (List<ModelView> models) -> {
+                models -> {
                   labels.clear();
                   models.forEach(model -> labels.put(model.runId(), model.labels()));
-                  table.node().refresh();
+                  table.refresh();
                 })
-            .onFailure(
-                failure ->
-                    LOG.atDebug().setCause(failure).log("The labels of the models are not shown")));
-  }
-
-  @Override
-  public Node node() {
-    return node;
+            .orLog("The labels of the models are not shown"));
   }
 
   /** Selects a run if none is selected, so that Enter opens it. */
   @Override
   public void focus() {
-    if (table.node().getSelectionModel().isEmpty()) {
-      table.node().getSelectionModel().selectFirst();
+    if (table.getSelectionModel().isEmpty()) {
+      table.getSelectionModel().selectFirst();
     }
-    table.node().requestFocus();
+    table.requestFocus();
   }
 
   @Override
   public void onShown() {
     context.connection().snapshot().addListener(clusterListener);
-    show(context.connection().snapshot().get());
+    show(context.snapshot());
     content.setActive(true);
     loadLabels();
   }

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.control.BestFirstColumn;
-import io.trainyard.desktop.control.FillingColumn;
+import io.trainyard.desktop.control.TableColumns;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,39 +16,38 @@ import javafx.scene.control.TableView;
 import javafx.scene.input.MouseButton;
 
 /** The table of runs and groups: its columns, its order and its rows. */
-final class RunsTable {
+final class RunsTable extends TableView<RunRow> {
   private static final double ROW_HEIGHT = 40;
 
-  private final TableView<RunRow> node = new TableView<>();
   private final FittingColumns fitting;
 
   RunsTable(String title, RunRows rows, List<TableColumn<RunRow, ?>> columns) {
-    node.getColumns().setAll(columns);
-    fitting = new FittingColumns(node);
-    node.setId("runs-table");
-    node.setFixedCellSize(ROW_HEIGHT);
-    node.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-    node.setAccessibleText(title);
-    node.setItems(rows.shown());
+    getColumns().setAll(columns);
+    fitting = new FittingColumns(this);
+    setId("runs-table");
+    setFixedCellSize(ROW_HEIGHT);
+    getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+    setAccessibleText(title);
+    setItems(rows.shown());
     // The rows sort themselves. Not a change listener: both directions have equal comparators.
-    node.setSortPolicy(view -> true);
-    node.comparatorProperty().addListener(changed -> rows.sortBy(order()));
+    setSortPolicy(view -> true);
+    comparatorProperty().addListener(changed -> rows.sortBy(order()));
     rows.sortBy(order());
     columns.stream()
         .filter(column -> column.getId().equals(RunsTableColumns.NAME))
-        .forEach(name -> FillingColumn.enable(node, name, RunsTableColumns.NAME_WIDTH));
+        .forEach(name -> TableColumns.fillWidth(this, name, RunsTableColumns.NAME_WIDTH));
     columns.stream()
         .filter(column -> column.getId().equals(RunsTableColumns.SCORE))
-        .forEach(score -> BestFirstColumn.enable(node, score));
+        .forEach(score -> TableColumns.sortBestFirst(this, score));
   }
 
   private RunRowOrder order() {
     // Reading the property also makes it report its next change.
-    if (node.getComparator() == null) {
+    if (getComparator() == null) {
       return new RunRowOrder(null);
     }
     return new RunRowOrder(
-        node.getSortOrder().stream()
+        getSortOrder().stream()
             .filter(RunColumn.class::isInstance)
             .map(column -> ((RunColumn) column).order())
             .reduce(Comparator::thenComparing)
@@ -60,13 +58,9 @@ final class RunsTable {
     return fitting;
   }
 
-  TableView<RunRow> node() {
-    return node;
-  }
-
   /** The rows that the user has selected, not those that are checked. */
   List<RunRow> selected() {
-    return node.getSelectionModel().getSelectedItems();
+    return getSelectionModel().getSelectedItems();
   }
 
   /**
@@ -76,7 +70,7 @@ final class RunsTable {
    * @param menu creates the context menu of a row
    */
   void enableRows(Consumer<RunRow> open, Function<RunRow, List<MenuItem>> menu) {
-    node.setRowFactory(view -> row(open, menu));
+    setRowFactory(view -> row(open, menu));
   }
 
   private static TableRow<RunRow> row(
@@ -99,7 +93,7 @@ final class RunsTable {
 
   /** An item for each column with a title, which shows or hides it. */
   List<MenuItem> columnItems(Runnable onChange) {
-    return node.getColumns().stream()
+    return getColumns().stream()
         .filter(column -> !column.getText().isEmpty())
         .map(
             column -> {
@@ -117,7 +111,7 @@ final class RunsTable {
 
   /** Calls this whenever the user has chosen another order. */
   void onSorted(Runnable changed) {
-    node.getSortOrder()
+    getSortOrder()
         .addListener((ListChangeListener<TableColumn<RunRow, ?>>) change -> changed.run());
   }
 }

@@ -3,8 +3,8 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.control.ColumnHeadings;
 import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.control.TableColumns;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
@@ -249,12 +249,12 @@ final class RunsTableColumns {
     column.setText(title);
     column.setId(id);
     column.setPrefWidth(width);
-    ColumnHeadings.showInFull(column);
+    TableColumns.showHeadingInFull(column);
     return column;
   }
 
   private String dataset(RunView run) {
-    return context.connection().snapshot().get().datasets().of(run);
+    return context.snapshot().datasets().of(run);
   }
 
   private String reason(RunEntry entry) {
@@ -268,10 +268,7 @@ final class RunsTableColumns {
 
   /** The duration up to the last poll, because the values must not change while they are sorted. */
   private double millis(RunEntry entry) {
-    return entryTexts
-        .duration(entry, context.connection().snapshot().get().at())
-        .map(Duration::toMillis)
-        .orElse(-1L);
+    return entryTexts.duration(entry, context.snapshot().at()).map(Duration::toMillis).orElse(-1L);
   }
 
   private String took(RunEntry entry) {

@@ -7,22 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
 import org.jspecify.annotations.Nullable;
 
 /** Saves columns, sort order and filter of the runs table. */
-final class RunsTablePreferences {
+record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
   private static final String NAME = "runs.table";
-
-  private final DesktopSettingsStore preferences;
-  private final TableView<RunRow> table;
-  private final FittingColumns fitting;
-
-  RunsTablePreferences(DesktopSettingsStore preferences, RunsTable runs) {
-    this.preferences = preferences;
-    this.table = runs.node();
-    this.fitting = runs.fitting();
-  }
 
   /** The layout as saved in desktop.json; columns are identified by id. */
   record TableLayout(
@@ -52,7 +41,7 @@ final class RunsTablePreferences {
       return layout.filter();
     }
     List<TableColumn<RunRow, ?>> columns = new ArrayList<>(table.getColumns());
-    fitting.wanted().addAll(layout.wanted());
+    table.fitting().wanted().addAll(layout.wanted());
     columns.sort(Comparator.comparingInt(column -> position(layout, column)));
     table.getColumns().setAll(columns);
     for (TableColumn<RunRow, ?> column : columns) {
@@ -85,10 +74,13 @@ final class RunsTablePreferences {
         new TableLayout(
             table.getColumns().stream().map(TableColumn::getId).toList(),
             widths,
-            table.getColumns().stream().filter(fitting::isHidden).map(TableColumn::getId).toList(),
+            table.getColumns().stream()
+                .filter(table.fitting()::isHidden)
+                .map(TableColumn::getId)
+                .toList(),
             sorted == null ? null : sorted.getId(),
             sorted != null && sorted.getSortType() == TableColumn.SortType.DESCENDING,
             filter,
-            List.copyOf(fitting.wanted())));
+            List.copyOf(table.fitting().wanted())));
   }
 }

@@ -1,12 +1,12 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.geometry.Orientation;
-import javafx.scene.Node;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TableView;
@@ -19,7 +19,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 /**
  * The table of runs and, if the user wants them, the charts beside it. Use it on the JavaFX thread.
  */
-final class TableWithCharts implements AutoCloseable {
+final class TableWithCharts extends SplitPane implements AutoCloseable {
   private final Translations texts;
   private final TableView<RunRow> table;
   private final ListedRunsCharts charts;
@@ -27,7 +27,6 @@ final class TableWithCharts implements AutoCloseable {
   private final Supplier<List<RunView>> matching;
   private final Runnable onChange;
   private final ToggleButton button = new ToggleButton();
-  private final SplitPane node = new SplitPane();
 
   /**
    * Creates the table without charts.
@@ -57,12 +56,8 @@ final class TableWithCharts implements AutoCloseable {
     VBox card = new VBox(table);
     card.getStyleClass().addAll("card", "table-card");
     VBox.setVgrow(table, Priority.ALWAYS);
-    node.getItems().add(card);
-    node.getStyleClass().add("runs-content");
-  }
-
-  Node node() {
-    return node;
+    getItems().add(card);
+    getStyleClass().add("runs-content");
   }
 
   /** The button that shows or hides the charts. */
@@ -77,21 +72,21 @@ final class TableWithCharts implements AutoCloseable {
   /** Shows or hides the charts, and the column with their colours. */
   void show(boolean visible) {
     button.setSelected(visible);
-    node.getItems().remove(charts.node());
+    getItems().remove(charts.node());
     if (visible) {
-      node.getItems().add(charts.node());
+      getItems().add(charts.node());
     }
     table.getColumns().stream()
         .filter(column -> column.getId().equals(RunsTableColumns.CURVES))
         .forEach(column -> column.setVisible(visible));
-    setActive(node.getScene() != null);
+    setActive(getScene() != null);
     update();
     onChange.run();
   }
 
   /** Puts the charts beside the table or, in a narrow page, below it. */
   void arrange(boolean wide) {
-    node.setOrientation(wide ? Orientation.HORIZONTAL : Orientation.VERTICAL);
+    setOrientation(wide ? Orientation.HORIZONTAL : Orientation.VERTICAL);
     charts.arrange(!wide);
   }
 
@@ -108,8 +103,10 @@ final class TableWithCharts implements AutoCloseable {
       return Optional.empty();
     }
     boolean shown = charted.colours().containsKey(run.runId());
-    MenuItem item = new MenuItem(texts.get(shown ? "runs.menu.hide" : "runs.menu.show"));
-    item.setOnAction(event -> charted.toggle(run.runId()));
+    MenuItem item =
+        Buttons.menuItem(
+            texts.get(shown ? "runs.menu.hide" : "runs.menu.show"),
+            () -> charted.toggle(run.runId()));
     return Optional.of(item);
   }
 

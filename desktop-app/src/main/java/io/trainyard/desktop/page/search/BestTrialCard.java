@@ -10,7 +10,6 @@ import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -25,26 +24,26 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
  * The best trial so far, and at the end its label and the command that repeats it. Use it on the
  * JavaFX thread.
  */
-final class BestTrialCard {
+final class BestTrialCard extends TitledCard {
   private final PageContext context;
   private final Translations texts;
   private final SearchTexts searchTexts;
   private final KeyFigureLabel score;
   private final Label settings = LabelFactory.wrapped("", "medium");
-  private final Label noise = LabelFactory.wrapped("", "caption");
+  private final Label noise = LabelFactory.optional("caption");
   private final StatePill label = new StatePill();
   private final Button open;
   private final TextField command = new TextField();
   private final HBox commandLine;
-  private final TitledCard node;
   private String bestRunId = "";
 
   BestTrialCard(PageContext context) {
+    super(context.texts().get("search.best"));
     this.context = context;
     this.texts = context.texts();
     this.searchTexts = new SearchTexts(texts);
     score = new KeyFigureLabel(ScoreTexts.usual(texts).get("validation"));
-    open = Buttons.of(texts.get("search.openRun"), this::openBest);
+    open = Buttons.of(texts.get("search.openRun"), () -> context.navigation().openRun(bestRunId));
     open.setId("open-best");
     command.setEditable(false);
     command.setId("search-command");
@@ -56,21 +55,15 @@ final class BestTrialCard {
     copy.setId("copy-command");
     commandLine = LabelFactory.line(4, command, copy);
     commandLine.managedProperty().bind(commandLine.visibleProperty());
-    noise.managedProperty().bind(noise.textProperty().isNotEmpty());
     label.managedProperty().bind(label.visibleProperty());
     score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
-    node =
-        new TitledCard(
-                texts.get("search.best"),
-                LabelFactory.line(16, score, LabelFactory.spacer(), open),
-                settings,
-                noise,
-                commandLine)
-            .withAction(label);
-  }
-
-  TitledCard node() {
-    return node;
+    getChildren()
+        .addAll(
+            LabelFactory.line(16, score, LabelFactory.spacer(), open),
+            settings,
+            noise,
+            commandLine);
+    withAction(label);
   }
 
   void show(SearchView search) {
@@ -96,12 +89,8 @@ final class BestTrialCard {
     }
   }
 
-  private void openBest() {
-    context.navigation().openRun(bestRunId);
-  }
-
   private void copy() {
     ClipboardText.copy(command.getText());
-    context.notifications().show(Kind.INFO, texts.get("search.copied"), command.getText());
+    context.inform(texts.get("search.copied"), command.getText());
   }
 }

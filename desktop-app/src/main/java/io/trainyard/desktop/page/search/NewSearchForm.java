@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
@@ -9,10 +8,10 @@ import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.choice.ModelOptions;
 import io.trainyard.desktop.choice.NewestDataset;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.page.PageContext;
@@ -21,7 +20,6 @@ import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -41,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The form that starts a search. Use it on the JavaFX thread. */
-final class NewSearchForm {
+final class NewSearchForm extends ScrollPane {
   private static final double SIDE_WIDTH = 300;
 
   private final PageContext context;
@@ -59,9 +57,8 @@ final class NewSearchForm {
   private final SearchMethodChoice methods;
   private final VariedHyperparameterRows rows;
   private final Button start;
-  private final Label problem = LabelFactory.wrapped("", "field-hint", "wrong");
-  private final Label forecast = LabelFactory.wrapped("", "muted");
-  private final ScrollPane node;
+  private final Label problem = LabelFactory.optional("field-hint", "wrong");
+  private final Label outlook = LabelFactory.wrapped("", "muted");
   private final NewestDataset newest = new NewestDataset();
   private final Selection selection = new Selection();
   private boolean sending;
@@ -85,7 +82,7 @@ final class NewSearchForm {
     this.methods = new SearchMethodChoice(texts, form.method());
     this.rows = new VariedHyperparameterRows(form, new SearchTexts(texts));
     this.start = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("search.start"), this::start);
-    this.node = build();
+    build();
     bind();
   }
 
@@ -93,38 +90,34 @@ final class NewSearchForm {
     return FormField.ofText("search-" + name, texts.get("search." + name), value);
   }
 
-  private ScrollPane build() {
+  private void build() {
     HBox subject = new HBox(16, modelField, datasetField);
     HBox.setHgrow(modelField, Priority.ALWAYS);
     HBox.setHgrow(datasetField, Priority.ALWAYS);
     modelField.setPrefWidth(200);
     datasetField.setPrefWidth(200);
-    TitledCard what = new TitledCard(texts.get("search.what"), subject, rows.node());
+    TitledCard what = new TitledCard(texts.get("search.what"), subject, rows);
     HBox.setHgrow(what, Priority.ALWAYS);
     HBox page = new HBox(16, what, side());
     page.getStyleClass().add("page");
-    ScrollPane scroll = new ScrollPane(page);
-    scroll.setFitToWidth(true);
-    scroll.setFitToHeight(true);
-    return scroll;
+    setContent(page);
+    setFitToWidth(true);
+    setFitToHeight(true);
   }
 
   private Node side() {
     start.setId("start-search");
     start.setMaxWidth(Double.MAX_VALUE);
     start.setDefaultButton(true);
-    forecast.setId("search-forecast");
-    forecast.setMinHeight(Label.USE_PREF_SIZE);
-    problem.managedProperty().bind(problem.textProperty().isNotEmpty());
+    outlook.setId("search-forecast");
+    outlook.setMinHeight(Label.USE_PREF_SIZE);
     HBox limits = new HBox(12, runsField, minutesField);
     runsField.setPrefWidth(130);
     minutesField.setPrefWidth(130);
-    TitledCard how = new TitledCard(texts.get("search.how"), methods.node(), limits, nameField);
+    TitledCard how = new TitledCard(texts.get("search.how"), methods, limits, nameField);
     VBox.setVgrow(how, Priority.ALWAYS);
-    VBox side = new VBox(16, new VBox(8, start, forecast, problem), how);
-    side.setMinWidth(SIDE_WIDTH);
-    side.setPrefWidth(SIDE_WIDTH);
-    side.setMaxWidth(SIDE_WIDTH);
+    VBox side = new VBox(16, new VBox(8, start, outlook, problem), how);
+    Nodes.fixWidth(side, SIDE_WIDTH);
     return side;
   }
 
@@ -152,10 +145,6 @@ final class NewSearchForm {
     refresh();
   }
 
-  ScrollPane node() {
-    return node;
-  }
-
   /** Selects the user's newest dataset, unless the user is quicker. */
   void open() {
     clusterChanged();
@@ -164,7 +153,7 @@ final class NewSearchForm {
     context.start(
         BackgroundTask.unlisted(texts.get("search.dataset"), progress -> api.datasets())
             .onSuccess(
-                (List<DatasetView> stored) ->
+                stored ->
                     newest
                         .next(stored)
                         .filter(name -> before.equals(form.dataset().get()))
@@ -183,7 +172,7 @@ final class NewSearchForm {
 
   /** Updates the list of datasets and whether a search can start. */
   void clusterChanged() {
-    TreeSet<String> names = new TreeSet<>(context.connection().snapshot().get().datasets().all());
+    TreeSet<String> names = new TreeSet<>(context.snapshot().datasets().all());
     names.add(form.dataset().get());
     names.removeAll(dataset.getItems());
     dataset.getItems().addAll(names);
@@ -251,7 +240,7 @@ final class NewSearchForm {
     ModelOption chosen = form.model().get();
     return chosen.pretrained()
         ? form.encoder().map(one -> RunTexts.model(chosen.type(), one.key())).orElse("")
-        : chosen.type().label(texts.language().locale());
+        : chosen.type().label(texts.locale());
   }
 
   private String name(ModelOption option) {
@@ -263,12 +252,12 @@ final class NewSearchForm {
   }
 
   private void updateStart() {
-    boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
+    boolean up = context.isConnected();
     start.setDisable(!form.isValid() || sending || !up);
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
-    forecast.setText(
+    ClusterSnapshot snapshot = context.snapshot();
+    outlook.setText(
         form.spec()
-            .map(spec -> new SearchForecast(texts, spec, snapshot, form.expectedTraining()).text())
+            .map(spec -> new SearchOutlook(texts, spec, snapshot, form.expectedTraining()).text())
             .orElse(""));
   }
 

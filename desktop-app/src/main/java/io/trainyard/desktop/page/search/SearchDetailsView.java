@@ -4,6 +4,7 @@ import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
@@ -16,7 +17,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** One search: its progress, its best trial and all trials. Use it on the JavaFX thread. */
-final class SearchDetailsView {
+final class SearchDetailsView extends VBox {
   private final Clock clock;
   private final SearchProgressCard progress;
   private final BestTrialCard best;
@@ -24,34 +25,28 @@ final class SearchDetailsView {
   private final Translations texts;
   private final Label conclusion = LabelFactory.wrapped("", "medium");
   private String useRunId = "";
-  private final VBox node = new VBox();
 
   SearchDetailsView(PageContext context) {
     this.clock = context.clock();
     this.progress = new SearchProgressCard(context.texts());
     this.best = new BestTrialCard(context);
     this.trials = new TrialsCard(context);
-    HBox top = new HBox(16, progress.node(), best.node());
-    for (Region card : new Region[] {progress.node(), best.node()}) {
+    HBox top = new HBox(16, progress, best);
+    for (Region card : new Region[] {progress, best}) {
       HBox.setHgrow(card, Priority.ALWAYS);
       card.setPrefWidth(400);
       card.setMinWidth(0);
     }
     top.setMinHeight(Region.USE_PREF_SIZE);
-    VBox.setVgrow(trials.node(), Priority.ALWAYS);
-    node.getStyleClass().add("page");
+    VBox.setVgrow(trials, Priority.ALWAYS);
+    getStyleClass().add("page");
     texts = context.texts();
     Button open =
         Buttons.of(texts.get("search.openAdvised"), () -> context.navigation().openRun(useRunId));
-    open.setMinWidth(Region.USE_PREF_SIZE);
-    HBox advice = LabelFactory.line(16, conclusion, LabelFactory.spacer(), open);
-    advice.visibleProperty().bind(conclusion.textProperty().isNotEmpty());
-    advice.managedProperty().bind(advice.visibleProperty());
-    node.getChildren().addAll(advice, top, trials.node());
-  }
 
-  VBox node() {
-    return node;
+    HBox advice = LabelFactory.line(16, conclusion, LabelFactory.spacer(), open);
+    Nodes.showWhile(advice, conclusion.textProperty().isNotEmpty());
+    getChildren().addAll(advice, top, trials);
   }
 
   void show(SearchView search) {

@@ -13,21 +13,20 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
 
 /** The choice of a search method, each with a sentence that explains it. */
-final class SearchMethodChoice {
+final class SearchMethodChoice extends VBox {
   private final Translations texts;
   private final ObjectProperty<SearchMethod> method;
-  private final Label error = LabelFactory.wrapped("", "field-hint", "wrong");
-  private final VBox node = new VBox(8);
+  private final Label error = LabelFactory.optional("field-hint", "wrong");
 
   SearchMethodChoice(Translations texts, ObjectProperty<SearchMethod> method) {
+    super(8);
     this.texts = texts;
     this.method = method;
     ToggleGroup group = new ToggleGroup();
     for (SearchMethod known : SearchMethod.values()) {
-      node.getChildren().add(line(known, group));
+      getChildren().add(line(known, group));
     }
-    error.managedProperty().bind(error.textProperty().isNotEmpty());
-    node.getChildren().add(error);
+    getChildren().add(error);
   }
 
   private Node line(SearchMethod known, ToggleGroup group) {
@@ -39,10 +38,6 @@ final class SearchMethodChoice {
     button.setAccessibleHelp(texts.get(key + ".text"));
     button.setOnAction(event -> method.set(known));
     return new VBox(3, button, LabelFactory.wrapped(texts.get(key + ".text"), "field-hint"));
-  }
-
-  Node node() {
-    return node;
   }
 
   void show(Optional<String> problem) {

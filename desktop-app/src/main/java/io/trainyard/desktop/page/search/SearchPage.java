@@ -6,11 +6,11 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,11 +24,9 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a search for good hyperparameters, or shows one with its trials. */
-public final class SearchPage extends TitledPage {
+public final class SearchPage extends Page {
   private static final int UPDATES_PER_REFRESH = 2;
 
-  private final PageContext context;
-  private final Translations texts;
   private final SearchTexts searchTexts;
   private final SearchViewModel viewModel;
   private final NewSearchForm form;
@@ -45,13 +43,13 @@ public final class SearchPage extends TitledPage {
   private int updates;
 
   public SearchPage(PageContext context) {
-    this(context, new SearchApi(context.connection()::client));
+    this(context, new SearchApi(context::client));
   }
 
   SearchPage(PageContext context, SearchApi api) {
-    super(PageName.SEARCH, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.SEARCH, context);
+    setContent(node);
+
     this.searchTexts = new SearchTexts(texts);
     this.viewModel = new SearchViewModel(api, context.tasks(), context.notifications()::failed);
     this.form = new NewSearchForm(context, api, viewModel::open);
@@ -78,8 +76,7 @@ public final class SearchPage extends TitledPage {
     problem.getStyleClass().add("search-problem");
     node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     node.getStylesheets().add(StyleSheets.sheet("page/search/search.css"));
-    Stream.of(state, pause, resume, cancel, remove, problem)
-        .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+    Nodes.collapseIfHidden(state, pause, resume, cancel, remove, problem);
   }
 
   private void bind() {
@@ -97,7 +94,7 @@ public final class SearchPage extends TitledPage {
 
   /** Selects a search that the cluster has reported; shows all models if it was deleted. */
   public void openSearch(String searchId) {
-    context.connection().snapshot().get().searches().stream()
+    context.snapshot().searches().stream()
         .filter(search -> search.searchId().equals(searchId))
         .findFirst()
         .ifPresentOrElse(viewModel::open, this::showList);
@@ -111,7 +108,7 @@ public final class SearchPage extends TitledPage {
     setTitle(texts.get("search.new"));
     form.open();
     showActions();
-    replaceContent(form.node());
+    replaceContent(form);
   }
 
   private void openedChanged(@Nullable SearchView now) {
@@ -129,7 +126,7 @@ public final class SearchPage extends TitledPage {
       showActions(state, remove);
     }
     details.show(now);
-    replaceContent(details.node());
+    replaceContent(details);
   }
 
   private void showActions(Node... visible) {
@@ -176,11 +173,6 @@ public final class SearchPage extends TitledPage {
   }
 
   @Override
-  public Node node() {
-    return node;
-  }
-
-  @Override
   public void onShown() {
     showForm();
     context.connection().snapshot().addListener(clusterListener);
@@ -192,10 +184,5 @@ public final class SearchPage extends TitledPage {
   public void onHidden() {
     context.connection().snapshot().removeListener(clusterListener);
     viewModel.closeSearch();
-  }
-
-  @Override
-  public void close() {
-    onHidden();
   }
 }

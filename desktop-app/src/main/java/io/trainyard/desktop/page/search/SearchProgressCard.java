@@ -14,31 +14,23 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
 /** How far a search is. Use it on the JavaFX thread. */
-final class SearchProgressCard {
+final class SearchProgressCard extends TitledCard {
   private final Translations texts;
   private final KeyFigureLabel trials;
   private final KeyFigureLabel epochs;
   private final KeyFigureLabel time;
   private final ProgressMeter meter = new ProgressMeter();
   private final Label reason = LabelFactory.wrapped("", "caption");
-  private final TitledCard node;
 
   SearchProgressCard(Translations texts) {
+    super(texts.get("search.progress"));
     this.texts = texts;
     trials = new KeyFigureLabel(texts.get("search.trials"));
     epochs = new KeyFigureLabel(texts.get("search.epochsTrained"));
     time = new KeyFigureLabel(texts.get("search.time"));
     meter.setAccessibleText(texts.get("search.progress"));
-    node =
-        new TitledCard(
-            texts.get("search.progress"),
-            new HBox(trials, LabelFactory.spacer(), epochs, LabelFactory.spacer(), time),
-            meter,
-            reason);
-  }
-
-  TitledCard node() {
-    return node;
+    HBox figures = new HBox(trials, LabelFactory.spacer(), epochs, LabelFactory.spacer(), time);
+    getChildren().addAll(figures, meter, reason);
   }
 
   void show(SearchView search, Instant now) {

@@ -15,7 +15,6 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ record SearchTexts(Translations texts) {
   }
 
   State state(SearchView search) {
-    String word = texts.get("search.state." + search.state().name().toLowerCase(Locale.ROOT));
+    String word = texts.of("search.state.", search.state());
     return new State(StatusTone.of(search.state()), word, ReasonTexts.of(texts, search));
   }
 
@@ -46,7 +45,7 @@ record SearchTexts(Translations texts) {
   }
 
   String label(HyperparameterDefinition<?> hyperparameter) {
-    return hyperparameter.label(texts.language().locale());
+    return hyperparameter.label(texts.locale());
   }
 
   /** The value of a hyperparameter. */

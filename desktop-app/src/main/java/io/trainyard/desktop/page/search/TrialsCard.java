@@ -8,6 +8,7 @@ import io.trainyard.desktop.chart.items.ParallelCoordinatesChart;
 import io.trainyard.desktop.chart.items.ScatterChart;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -23,7 +24,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The trials of a search as a table, as parallel coordinates or as a scatter plot. */
-final class TrialsCard {
+final class TrialsCard extends VBox {
   private static final Insets CHART_MARGIN = new Insets(0, 10, 4, 10);
 
   private final Translations texts;
@@ -36,7 +37,6 @@ final class TrialsCard {
   private final Button clearSelection;
   private final HBox tabs = new HBox(8);
   private final HBox tools = new HBox(8);
-  private final VBox node = new VBox();
   private int charted;
 
   TrialsCard(PageContext context) {
@@ -59,7 +59,7 @@ final class TrialsCard {
 
   private void build() {
     ToggleGroup group = new ToggleGroup();
-    tab(group, "table", table.node()).fire();
+    tab(group, "table", table).fire();
     tab(group, "parallel", parallel, selectedCount, clearSelection);
     tab(group, "scatter", scatter, LabelFactory.caption(texts.get("search.xAxis")), xAxis);
     xAxis.setId("scatter-axis");
@@ -75,8 +75,8 @@ final class TrialsCard {
     head.getStyleClass().add("trials-head");
     VBox.setMargin(parallel, CHART_MARGIN);
     VBox.setMargin(scatter, CHART_MARGIN);
-    node.getStyleClass().addAll("card", "trials-card");
-    node.getChildren().add(0, head);
+    getStyleClass().addAll("card", "trials-card");
+    getChildren().add(0, head);
   }
 
   private ToggleButton tab(ToggleGroup group, String view, Node content, Node... viewTools) {
@@ -88,16 +88,12 @@ final class TrialsCard {
         event -> {
           tab.setSelected(true);
           tools.getChildren().setAll(viewTools);
-          node.getChildren().removeAll(table.node(), parallel, scatter);
-          node.getChildren().add(content);
+          getChildren().removeAll(table, parallel, scatter);
+          getChildren().add(content);
         });
     VBox.setVgrow(content, Priority.ALWAYS);
     tabs.getChildren().add(tab);
     return tab;
-  }
-
-  Node node() {
-    return node;
   }
 
   void show(SearchView search) {
@@ -125,7 +121,6 @@ final class TrialsCard {
         filtered
             ? texts.get("search.selected", selected, charted)
             : texts.get("search.selectHint"));
-    clearSelection.setVisible(filtered);
-    clearSelection.setManaged(filtered);
+    Nodes.setShown(clearSelection, filtered);
   }
 }

@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
-import io.trainyard.desktop.control.FillingColumn;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TableColumns;
 import io.trainyard.desktop.page.search.LiveRows.Row;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.ScoreTexts;
@@ -22,13 +22,12 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 
 /** The trials of one search with their settings and results, the best first. */
-final class TrialsTable {
+final class TrialsTable extends TableView<Row<TrialView>> {
   private static final double REASON_WIDTH = 350;
 
   private final Translations texts;
   private final SearchTexts searchTexts;
   private final LiveRows<TrialView> rows = new LiveRows<>(TrialView::runId);
-  private final TableView<Row<TrialView>> table = new TableView<>();
   private final Label placeholder = LabelFactory.muted("");
   private List<String> keys = List.of();
   private ScoreTexts scores;
@@ -43,16 +42,16 @@ final class TrialsTable {
     this.searchTexts = new SearchTexts(texts);
     this.scores = ScoreTexts.usual(texts);
     SortedList<Row<TrialView>> sorted = new SortedList<>(rows.all());
-    sorted.comparatorProperty().bind(table.comparatorProperty());
-    table.setItems(sorted);
-    table.setId("trials-table");
-    table.setAccessibleText(texts.get("search.trials"));
-    table.setPlaceholder(placeholder);
-    table.setRowFactory(view -> row(open));
-    table.addEventHandler(
+    sorted.comparatorProperty().bind(comparatorProperty());
+    setItems(sorted);
+    setId("trials-table");
+    setAccessibleText(texts.get("search.trials"));
+    setPlaceholder(placeholder);
+    setRowFactory(view -> row(open));
+    addEventHandler(
         KeyEvent.KEY_PRESSED,
         event -> {
-          Row<TrialView> selected = table.getSelectionModel().getSelectedItem();
+          Row<TrialView> selected = getSelectionModel().getSelectedItem();
           if (event.getCode() == KeyCode.ENTER && selected != null) {
             event.consume();
             open.accept(selected.get().runId());
@@ -71,15 +70,9 @@ final class TrialsTable {
     return row;
   }
 
-  TableView<Row<TrialView>> node() {
-    return table;
-  }
-
   void show(SearchView search) {
     List<String> varied = TrialChartItems.keys(search);
-    if (table.getColumns().isEmpty()
-        || !varied.equals(keys)
-        || scores.metric() != search.scoreMetric()) {
+    if (getColumns().isEmpty() || !varied.equals(keys) || scores.metric() != search.scoreMetric()) {
       scores = searchTexts.scores(search);
       keys = varied;
       createColumns();
@@ -100,8 +93,7 @@ final class TrialsTable {
             .thenComparingInt(TrialView::epochs)
             .thenComparing(TrialView::number, Comparator.reverseOrder()));
     score.setSortType(SortType.DESCENDING);
-    table
-        .getColumns()
+    getColumns()
         .setAll(
             List.of(
                 RowColumns.number(
@@ -111,9 +103,8 @@ final class TrialsTable {
                     trial -> Integer.toString(trial.number())),
                 RowColumns.state(texts.get("search.column.state"), 112, searchTexts::state),
                 score));
-    keys.forEach(key -> table.getColumns().add(setting(key)));
-    table
-        .getColumns()
+    keys.forEach(key -> getColumns().add(setting(key)));
+    getColumns()
         .add(
             RowColumns.number(
                 texts.get("search.column.epochs"),
@@ -126,9 +117,9 @@ final class TrialsTable {
             REASON_WIDTH,
             trial -> ReasonTexts.of(texts, trial),
             "muted");
-    table.getColumns().add(reason);
-    FillingColumn.enable(table, reason, REASON_WIDTH);
-    table.getSortOrder().setAll(List.of(score));
+    getColumns().add(reason);
+    TableColumns.fillWidth(this, reason, REASON_WIDTH);
+    getSortOrder().setAll(List.of(score));
   }
 
   private TableColumn<Row<TrialView>, TrialView> setting(String key) {

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.search;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.LabelFactory;
 import java.util.List;
@@ -13,7 +14,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** One line of the form: a hyperparameter, the values to try, and a button that removes it. */
@@ -30,7 +30,7 @@ final class VariedHyperparameterRow extends VBox {
     super(4);
     this.row = row;
     this.searchTexts = searchTexts;
-    choice.setConverter(new NameConverter());
+    choice.setConverter(new ChoiceNames<>(searchTexts::label));
     choice.setAccessibleText(searchTexts.texts().get("search.hyperparameter"));
     choice.setMinWidth(NAME_WIDTH);
     choice.setPrefWidth(NAME_WIDTH);
@@ -67,7 +67,7 @@ final class VariedHyperparameterRow extends VBox {
             .filter(known -> known == own || free.contains(known))
             .toList());
     values.setAccessibleText(searchTexts.texts().get("search.valuesOf", searchTexts.label(own)));
-    ErrorMark.show(values, note, error, own.help(searchTexts.texts().language().locale()));
+    ErrorMark.show(values, note, error, own.help(searchTexts.texts().locale()));
   }
 
   /** Adds and removes single items, because replacing all would clear the choice for a moment. */
@@ -77,18 +77,6 @@ final class VariedHyperparameterRow extends VBox {
       if (!choice.getItems().contains(offered.get(i))) {
         choice.getItems().add(i, offered.get(i));
       }
-    }
-  }
-
-  private final class NameConverter extends StringConverter<HyperparameterDefinition<?>> {
-    @Override
-    public String toString(HyperparameterDefinition<?> hyperparameter) {
-      return hyperparameter == null ? "" : searchTexts.label(hyperparameter);
-    }
-
-    @Override
-    public HyperparameterDefinition<?> fromString(String name) {
-      throw new UnsupportedOperationException("The hyperparameter is selected from a list.");
     }
   }
 }

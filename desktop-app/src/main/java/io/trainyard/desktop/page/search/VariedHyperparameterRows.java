@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
@@ -13,34 +14,24 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** The hyperparameters that a new search varies, and a button that adds one. */
-final class VariedHyperparameterRows {
+final class VariedHyperparameterRows extends VBox {
   private final NewSearchViewModel form;
   private final SearchTexts searchTexts;
   private final VBox rows = new VBox(10);
-  private final Label error = LabelFactory.wrapped("", "field-hint", "wrong");
+  private final Label error = LabelFactory.optional("field-hint", "wrong");
   private final MenuButton add;
-  private final VBox node;
 
   VariedHyperparameterRows(NewSearchViewModel form, SearchTexts searchTexts) {
+    super(10);
     this.form = form;
     this.searchTexts = searchTexts;
     add = new MenuButton(searchTexts.texts().get("search.addRow"), new FontIcon(Material2AL.ADD));
     add.setId("add-hyperparameter");
-    error.managedProperty().bind(error.textProperty().isNotEmpty());
-    node =
-        new VBox(
-            10,
-            LabelFactory.of(searchTexts.texts().get("search.vary"), "card-title"),
-            LabelFactory.wrapped(searchTexts.texts().get("search.vary.hint"), "field-hint"),
-            rows,
-            error,
-            add);
+    Label title = LabelFactory.of(searchTexts.texts().get("search.vary"), "card-title");
+    Label hint = LabelFactory.wrapped(searchTexts.texts().get("search.vary.hint"), "field-hint");
+    getChildren().addAll(title, hint, rows, error, add);
     form.varied().addListener((ListChangeListener<VariedHyperparameter>) change -> rowsChanged());
     rowsChanged();
-  }
-
-  Node node() {
-    return node;
   }
 
   /** Keeps the rows that are still there, so that they keep the focus. */
@@ -73,8 +64,6 @@ final class VariedHyperparameterRows {
   }
 
   private MenuItem item(HyperparameterDefinition<?> hyperparameter) {
-    MenuItem item = new MenuItem(searchTexts.label(hyperparameter));
-    item.setOnAction(event -> form.vary(hyperparameter));
-    return item;
+    return Buttons.menuItem(searchTexts.label(hyperparameter), () -> form.vary(hyperparameter));
   }
 }

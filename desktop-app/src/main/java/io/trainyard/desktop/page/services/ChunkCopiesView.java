@@ -9,7 +9,6 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
@@ -18,24 +17,20 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Shows for each chunk its copies in Cassandra and whether Redis caches it. */
-final class ChunkCopiesView {
+final class ChunkCopiesView extends VBox {
   /** More boxes would add nothing to the totals in the notes. */
   private static final int MAX_SHOWN = 400;
 
   private final Translations texts;
-  private final VBox content = new VBox(10);
 
   ChunkCopiesView(Translations texts) {
+    super(10);
     this.texts = texts;
-    content.getStylesheets().add(StyleSheets.sheet("page/services/services.css"));
-  }
-
-  Node node() {
-    return content;
+    getStylesheets().add(StyleSheets.sheet("page/services/services.css"));
   }
 
   void showNote(String note) {
-    content.getChildren().setAll(LabelFactory.wrapped(note, "muted"));
+    getChildren().setAll(LabelFactory.wrapped(note, "muted"));
   }
 
   void show(ChunkMap map) {
@@ -53,7 +48,7 @@ final class ChunkCopiesView {
     if (!map.redis()) {
       all.add(new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.noRedis"), ""));
     }
-    content.getChildren().setAll(all);
+    getChildren().setAll(all);
   }
 
   private Node box(int number, ChunkPlace chunk, int replicas) {
@@ -74,7 +69,7 @@ final class ChunkCopiesView {
   }
 
   private String description(int number, ChunkPlace chunk) {
-    String part = texts.get("datasets.part." + chunk.part().name().toLowerCase(Locale.ROOT));
+    String part = texts.of("datasets.part.", chunk.part());
     String size = texts.formats().bytes(chunk.storedBytes());
     String copies = chunk.copies() + " × Cassandra" + (chunk.cached() ? " · Redis" : "");
     return String.join(" · ", String.valueOf(number), part, size, copies);

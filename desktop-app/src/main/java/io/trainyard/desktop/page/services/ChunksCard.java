@@ -12,36 +12,30 @@ import javafx.scene.control.ComboBox;
 import org.jspecify.annotations.Nullable;
 
 /** Where the chunks of one dataset are. Use it on the JavaFX thread. */
-final class ChunksCard {
+final class ChunksCard extends TitledCard {
   private final PageContext context;
   private final Translations texts;
   private final ComboBox<String> dataset = new ComboBox<>();
   private final ChunkCopiesView copies;
-  private final TitledCard card;
   private @Nullable RunningTask loading;
 
   ChunksCard(PageContext context) {
+    super(context.texts().get("services.chunks.title"));
     this.context = context;
     this.texts = context.texts();
     this.copies = new ChunkCopiesView(texts);
-    this.card =
-        new TitledCard(texts.get("services.chunks.title"), copies.node()).withAction(dataset);
-    card.setMinHeight(TitledCard.USE_PREF_SIZE);
-    card.managedProperty().bind(card.visibleProperty());
+    withAction(dataset).getChildren().add(copies);
+    setMinHeight(TitledCard.USE_PREF_SIZE);
+    managedProperty().bind(visibleProperty());
     dataset.setAccessibleText(texts.get("home.column.dataset"));
     dataset.valueProperty().addListener((o, before, now) -> load(now));
   }
 
-  TitledCard node() {
-    return card;
-  }
-
   /** Offers the stored datasets, and loads the chosen one again. */
   void refresh() {
-    List<String> names =
-        context.connection().snapshot().get().datasets().all().stream().sorted().toList();
+    List<String> names = context.snapshot().datasets().all().stream().sorted().toList();
     String chosen = dataset.getValue();
-    card.setVisible(!names.isEmpty());
+    setVisible(!names.isEmpty());
     if (!names.equals(dataset.getItems())) {
       dataset.getItems().setAll(names);
       dataset.getSelectionModel().select(chosen == null ? 0 : Math.max(0, names.indexOf(chosen)));
@@ -60,8 +54,7 @@ final class ChunksCard {
     }
     RunningTask started =
         context.start(
-            BackgroundTask.unlisted(
-                    name, progress -> context.connection().client().datasets().chunks(name))
+            BackgroundTask.unlisted(name, progress -> context.client().datasets().chunks(name))
                 .onSuccess(this::show)
                 .onFailure(this::showFailure));
     loading = started;
@@ -69,12 +62,12 @@ final class ChunksCard {
   }
 
   private void show(ChunkMap map) {
-    card.note().setText(texts.get("services.chunks.count", map.chunks().size()));
+    note().setText(texts.get("services.chunks.count", map.chunks().size()));
     copies.show(map);
   }
 
   private void showFailure(Exception failure) {
-    card.note().setText("");
+    note().setText("");
     copies.showNote(FailureMessage.of(texts, failure).happened());
   }
 }

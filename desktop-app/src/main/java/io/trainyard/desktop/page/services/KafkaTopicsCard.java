@@ -12,12 +12,12 @@ import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 
 /** The Kafka topics with their partitions and replicas. */
-final class KafkaTopicsCard {
+final class KafkaTopicsCard extends TitledCard {
   private final Translations texts;
   private final GridPane grid = new GridPane();
-  private final TitledCard card;
 
   KafkaTopicsCard(Translations texts) {
+    super(texts.get("services.kafka"));
     this.texts = texts;
     grid.setHgap(14);
     grid.setVgap(9);
@@ -27,11 +27,7 @@ final class KafkaTopicsCard {
       column.setHgrow(i == 0 ? Priority.ALWAYS : Priority.NEVER);
       grid.getColumnConstraints().add(column);
     }
-    card = new TitledCard(texts.get("services.kafka"), grid);
-  }
-
-  TitledCard node() {
-    return card;
+    getChildren().add(grid);
   }
 
   private Label heading(String key) {
@@ -47,12 +43,12 @@ final class KafkaTopicsCard {
   void show(@Nullable KafkaStatus kafka) {
     grid.getChildren().clear();
     if (kafka == null) {
-      card.note().setText("");
+      note().setText("");
       grid.add(LabelFactory.wrapped(texts.get("services.kafkaUnknown"), "muted"), 0, 0, 4, 1);
       return;
     }
     KafkaStatus.GroupLag lag = kafka.lag();
-    card.note()
+    note()
         .setText(
             lag == null
                 ? texts.get("services.underReplicated", kafka.underReplicatedPartitions())

@@ -3,8 +3,8 @@ package io.trainyard.desktop.page.services;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -43,7 +43,7 @@ final class LocalClusterButtons {
     useThisComputer =
         Buttons.of(
             texts.get("shell.unanswered.here"),
-            () -> context.preferences().change(now -> now.withClusters(now.clusters(), null)));
+            () -> context.preferences().change(now -> now.withCluster(null)));
     stop = Buttons.of(Material2MZ.STOP, texts.get("services.stop"), this::stop);
     workers.setText(texts.get("services.workers"));
     workers.setGraphic(new FontIcon(Material2MZ.MEMORY));
@@ -65,17 +65,12 @@ final class LocalClusterButtons {
    */
   void show(@Nullable LocalClusterStatus now, boolean silentElsewhere) {
     status = now;
-    setShown(useThisComputer, silentElsewhere);
-    setShown(stop, now != null);
-    setShown(workers, now != null);
+    Nodes.setShown(useThisComputer, silentElsewhere);
+    Nodes.setShown(stop, now != null);
+    Nodes.setShown(workers, now != null);
     boolean stopping = now != null && !now.phase().isAlive();
     stop.setDisable(stopping);
     workers.setDisable(stopping);
-  }
-
-  private static void setShown(Node button, boolean visible) {
-    button.setVisible(visible);
-    button.setManaged(visible);
   }
 
   private List<MenuItem> workerItems() {
@@ -99,14 +94,8 @@ final class LocalClusterButtons {
   }
 
   private MenuItem oneWorkerItem() {
-    MenuItem item = new MenuItem(texts.get("services.addWorker"));
-    item.setOnAction(
-        event ->
-            context
-                .notifications()
-                .show(
-                    UserNotifications.Kind.INFO, item.getText(), texts.get("services.oneWorker")));
-    return item;
+    String title = texts.get("services.addWorker");
+    return Buttons.menuItem(title, () -> context.inform(title, texts.get("services.oneWorker")));
   }
 
   /** A call to the supervisor. */
@@ -115,9 +104,7 @@ final class LocalClusterButtons {
   }
 
   private MenuItem item(String title, SupervisorCall call) {
-    MenuItem item = new MenuItem(title);
-    item.setOnAction(event -> runTask(title, call));
-    return item;
+    return Buttons.menuItem(title, () -> runTask(title, call));
   }
 
   private void runTask(String title, SupervisorCall call) {

@@ -4,24 +4,19 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.layout.FlowPane;
 
 /** Links to the monitoring pages that respond. */
-final class MonitoringLinks {
+final class MonitoringLinks extends FlowPane {
   private final Translations texts;
   private final Consumer<String> browser;
-  private final FlowPane node = new FlowPane(8, 4);
   private List<MonitoringPages.MonitoringPage> shown = List.of();
 
   MonitoringLinks(Translations texts, Consumer<String> browser) {
+    super(8, 4);
     this.texts = texts;
     this.browser = browser;
-  }
-
-  Node node() {
-    return node;
   }
 
   boolean isEmpty() {
@@ -33,16 +28,16 @@ final class MonitoringLinks {
       return;
     }
     shown = pages;
-    node.getChildren().clear();
+    getChildren().clear();
     if (!pages.isEmpty()) {
-      node.getChildren().add(LabelFactory.caption(texts.get("services.pages")));
+      getChildren().add(LabelFactory.caption(texts.get("services.pages")));
     }
     for (MonitoringPages.MonitoringPage page : pages) {
       Hyperlink link = new Hyperlink(page.name());
       link.setOnAction(event -> browser.accept(page.address().toString()));
       link.getStyleClass().add("outward");
       link.setAccessibleHelp(page.address().toString());
-      node.getChildren().add(link);
+      getChildren().add(link);
     }
   }
 }

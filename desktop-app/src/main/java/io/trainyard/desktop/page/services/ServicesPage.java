@@ -7,15 +7,15 @@ import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.log.LogCard;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -40,12 +40,10 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Shows the services as a diagram, their problems, Kafka topics and logs, and controls them. */
-public final class ServicesPage extends TitledPage {
+public final class ServicesPage extends Page {
   private static final Duration POLL_INTERVAL = Duration.seconds(3);
   private static final int POLLS_PER_MONITORING_CHECK = 5;
 
-  private final PageContext context;
-  private final Translations texts;
   private final LocalClusterControl localCluster;
   private final Node otherClusters;
   private final StoppedCard stopped;
@@ -58,7 +56,7 @@ public final class ServicesPage extends TitledPage {
   private final KafkaTopicsCard kafka;
   private final ChunksCard chunks;
   private final ToggleButton details = new ToggleButton();
-  private final ScrollPane node;
+
   private final LocalClusterButtons buttons;
   private final ToggleButton logs = new ToggleButton();
   private final LogCard log;
@@ -82,9 +80,8 @@ public final class ServicesPage extends TitledPage {
       LocalClusterControl localCluster,
       Consumer<String> browser,
       Node otherClusters) {
-    super(PageName.SERVICES, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.SERVICES, context);
+
     this.localCluster = localCluster;
     this.otherClusters = otherClusters;
     stopped = new StoppedCard(context);
@@ -99,14 +96,13 @@ public final class ServicesPage extends TitledPage {
     details.setId("service-details");
     details.getStyleClass().add("choice");
     details.setOnAction(event -> refresh());
-    Stream.of(faultsCard, kafka.node())
-        .forEach(card -> card.setMinHeight(TitledCard.USE_PREF_SIZE));
+    Stream.of(faultsCard, kafka).forEach(card -> card.setMinHeight(TitledCard.USE_PREF_SIZE));
     VBox page = new VBox(body);
     page.getStyleClass().add("page");
     VBox.setVgrow(body, Priority.ALWAYS);
-    node = new ScrollPane(page);
-    node.setFitToWidth(true);
+    ScrollPane node = Nodes.scrolling(page);
     node.setFitToHeight(true);
+    setContent(node);
     buttons = new LocalClusterButtons(context, localCluster, this::loadLocalStatus);
     setBar(List.of(), Stream.concat(Stream.of(logs), buttons.nodes().stream()).toList());
     links = new MonitoringLinks(texts, browser);
@@ -127,8 +123,8 @@ public final class ServicesPage extends TitledPage {
     ConnectionState state = context.connection().state().get();
     boolean nowhere = state instanceof ConnectionState.NoCluster && status == null;
     buttons.show(
-        isLocalCluster() ? status : null,
-        !isLocalCluster() && !(state instanceof ConnectionState.Connected));
+        context.usesLocalCluster() ? status : null,
+        !context.usesLocalCluster() && !(state instanceof ConnectionState.Connected));
     boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
     if (nowhere && state instanceof ConnectionState.NoCluster none) {
@@ -149,12 +145,13 @@ public final class ServicesPage extends TitledPage {
     }
     // What the master said before it fell silent is not the present state.
     boolean current = state instanceof ConnectionState.Connected;
-    showCluster(current ? context.connection().snapshot().get() : ClusterSnapshot.EMPTY);
+    showCluster(current ? context.snapshot() : ClusterSnapshot.EMPTY);
   }
 
   private void showCluster(ClusterSnapshot snapshot) {
     ServicesViewModel viewModel =
-        new ServicesViewModel(texts, snapshot, isLocalCluster() ? status : null, cacheHits);
+        new ServicesViewModel(
+            texts, snapshot, context.usesLocalCluster() ? status : null, cacheHits);
     boolean known = snapshot.cluster() != null || viewModel.localStatus() != null;
     diagram.show(known ? viewModel.rows() : lastKnownRows());
     showFaults(snapshot.cluster(), viewModel.isAllWell());
@@ -164,10 +161,9 @@ public final class ServicesPage extends TitledPage {
     diagramCard.setTitle(texts.get(embedded ? "services.embedded" : "services.picture"));
     List<Node> cards = new ArrayList<>(List.of(diagramCard, faultsCard));
     if (!embedded) {
-      cards.addAll(
-          details.isSelected() ? List.of(details, kafka.node(), chunks.node()) : List.of(details));
+      cards.addAll(details.isSelected() ? List.of(details, kafka, chunks) : List.of(details));
     }
-    if (isLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
+    if (context.usesLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
       cards.add(mode.node(embedded));
     }
     arrange(body, cards);
@@ -182,15 +178,14 @@ public final class ServicesPage extends TitledPage {
 
   /** The supervisor knows it while the master is silent. */
   private boolean isEmbedded() {
-    ClusterSnapshot last = context.connection().snapshot().get();
+    ClusterSnapshot last = context.snapshot();
     return last.cluster() != null
         ? last.isEmbedded()
-        : isLocalCluster() && status != null && status.isEmbedded();
+        : context.usesLocalCluster() && status != null && status.isEmbedded();
   }
 
   private List<List<ServiceSummary>> lastKnownRows() {
-    return new ServicesViewModel(texts, context.connection().snapshot().get(), null, cacheHits)
-        .unknownRows();
+    return new ServicesViewModel(texts, context.snapshot(), null, cacheHits).unknownRows();
   }
 
   private String note(@Nullable ClusterView view) {
@@ -199,19 +194,15 @@ public final class ServicesPage extends TitledPage {
       boolean stopping = now != null && !now.phase().isAlive();
       return stopping ? "" : texts.get("shell.connecting");
     }
-    return now == null || !isLocalCluster() || now.totalMemory() == 0
+    return now == null || !context.usesLocalCluster() || now.totalMemory() == 0
         ? view.version()
         : texts.get(
             "services.embeddedFacts", view.version(), texts.formats().bytes(now.totalMemory()));
   }
 
-  private boolean isLocalCluster() {
-    return context.preferences().get().cluster() == null;
-  }
-
   private void showFaults(@Nullable ClusterView view, boolean allWell) {
     List<Node> notes = new ArrayList<>();
-    if (isLocalCluster() && status != null && !status.phase().isAlive()) {
+    if (context.usesLocalCluster() && status != null && !status.phase().isAlive()) {
       // Services that do not respond any more are no problem now.
       faults.getChildren().setAll(LabelFactory.wrapped(texts.get("services.stopping"), "muted"));
       return;
@@ -234,7 +225,7 @@ public final class ServicesPage extends TitledPage {
       notes.add(LabelFactory.wrapped(texts.get("services.windowNote"), "caption"));
       liveSource().ifPresent(text -> notes.add(LabelFactory.wrapped(text, "caption")));
     }
-    notes.add(links.node());
+    notes.add(links);
     faults.getChildren().setAll(notes);
   }
 
@@ -250,7 +241,7 @@ public final class ServicesPage extends TitledPage {
 
   private void poll() {
     loadLocalStatus();
-    if (body.getChildren().contains(chunks.node())) {
+    if (body.getChildren().contains(chunks)) {
       chunks.refresh();
     }
     if (links.isEmpty() || polls++ % POLLS_PER_MONITORING_CHECK == 0) {
@@ -269,8 +260,7 @@ public final class ServicesPage extends TitledPage {
   /** Finds monitoring pages and the cache hit rate. */
   private void loadMonitoringFacts() {
     Optional<ClusterAddress> cluster = context.connection().address();
-    if (cluster.isEmpty()
-        || !(context.connection().state().get() instanceof ConnectionState.Connected)) {
+    if (cluster.isEmpty() || !context.isConnected()) {
       return;
     }
     ClusterAddress at = cluster.get();
@@ -283,7 +273,7 @@ public final class ServicesPage extends TitledPage {
                 texts.get("services.title"),
                 progress -> new MonitoringFacts(MonitoringPages.find(at), CacheHitRate.of(at)))
             .onSuccess(
-                (MonitoringFacts facts) -> {
+                facts -> {
                   links.show(facts.pages());
                   cacheHits = facts.hits();
                 })
@@ -294,16 +284,11 @@ public final class ServicesPage extends TitledPage {
     context.start(
         BackgroundTask.unlisted(texts.get("services.title"), progress -> localCluster.status())
             .onSuccess(
-                (Optional<LocalClusterStatus> now) -> {
+                now -> {
                   status = now.orElse(null);
                   refresh();
                 })
             .onFailure(failure -> status = null));
-  }
-
-  @Override
-  public Node node() {
-    return node;
   }
 
   /** The diagram has no controls. Without a cluster, there is no log either. */
@@ -334,10 +319,5 @@ public final class ServicesPage extends TitledPage {
     logTimer.stop();
     context.connection().snapshot().removeListener(clusterListener);
     context.connection().state().removeListener(clusterListener);
-  }
-
-  @Override
-  public void close() {
-    onHidden();
   }
 }

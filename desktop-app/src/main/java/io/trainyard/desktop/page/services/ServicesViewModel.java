@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -171,15 +170,12 @@ record ServicesViewModel(
         service.name(),
         address,
         fault.map(StatusTone::of).orElseGet(() -> StatusTone.of(service.state())),
-        fault
-            .map(this::word)
-            .orElseGet(
-                () -> texts.get("service." + service.state().name().toLowerCase(Locale.ROOT))),
+        fault.map(this::word).orElseGet(() -> texts.of("service.", service.state())),
         facts);
   }
 
   private String word(Health.State state) {
-    return texts.get("health." + state.name().toLowerCase(Locale.ROOT));
+    return texts.of("health.", state);
   }
 
   private Optional<String> hitRate(ServiceKind kind) {

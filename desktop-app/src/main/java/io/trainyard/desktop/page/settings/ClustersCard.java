@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
@@ -20,7 +21,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** Selects, adds and removes saved clusters. */
-final class ClustersCard {
+final class ClustersCard extends TitledCard {
   private final PageContext context;
   private final TrainyardHome home;
   private final Translations texts;
@@ -41,27 +41,17 @@ final class ClustersCard {
   private final TextField name = new TextField();
   private final TextField address = new TextField();
   private final PasswordField token = new PasswordField();
-  private final Label answer = LabelFactory.wrapped("", "field-hint");
-  private final TitledCard card;
+  private final Label answer = LabelFactory.optional("field-hint");
 
   ClustersCard(PageContext context, TrainyardHome home) {
+    super(context.texts().get("settings.clusters"));
     this.context = context;
     this.home = home;
     this.texts = context.texts();
-    this.card =
-        new TitledCard(
-            texts.get("settings.clusters"),
-            list,
-            LabelFactory.wrapped(texts.get("settings.addHint"), "caption"),
-            form(),
-            answer);
-    answer.managedProperty().bind(answer.textProperty().isNotEmpty());
+    Label hint = LabelFactory.wrapped(texts.get("settings.addHint"), "caption");
+    getChildren().addAll(list, hint, form(), answer);
     context.preferences().settings().addListener((o, before, now) -> show(now));
     show(context.preferences().get());
-  }
-
-  Node node() {
-    return card;
   }
 
   private Node form() {
@@ -76,9 +66,7 @@ final class ClustersCard {
       HBox.setHgrow(field, Priority.ALWAYS);
       field.setOnAction(event -> add());
     }
-    HBox line = new HBox(8, name, address, token, add);
-    line.setAlignment(Pos.CENTER_LEFT);
-    return line;
+    return LabelFactory.line(8, name, address, token, add);
   }
 
   private void show(DesktopSettings settings) {
@@ -101,10 +89,9 @@ final class ClustersCard {
       line.getChildren().add(new StatePill(StatusTone.NEUTRAL, texts.get("settings.inUse")));
     } else {
       Button use =
-          Buttons.of(
+          Buttons.small(
               texts.get("settings.use"),
-              () -> context.preferences().change(now -> now.withClusters(now.clusters(), key)));
-      use.getStyleClass().add("small");
+              () -> context.preferences().change(now -> now.withCluster(key)));
       line.getChildren().add(use);
     }
     if (saved != null) {
@@ -182,21 +169,11 @@ final class ClustersCard {
     name.clear();
     address.clear();
     token.clear();
-    context
-        .preferences()
-        .change(
-            now -> {
-              List<SavedCluster> more = new ArrayList<>(now.clusters());
-              more.add(cluster);
-              return now.withClusters(more, cluster.name());
-            });
+    context.preferences().change(now -> now.withClusterInUse(cluster));
   }
 
   private void showAnswer(String text, boolean wrong) {
     answer.setText(text);
-    answer.getStyleClass().remove("wrong");
-    if (wrong) {
-      answer.getStyleClass().add("wrong");
-    }
+    Nodes.mark(answer, "wrong", wrong);
   }
 }

@@ -3,19 +3,18 @@ package io.trainyard.desktop.page.settings;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Language;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -23,12 +22,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Settings for clusters, theme, language and charts. Changes apply immediately. */
-public final class SettingsPage extends TitledPage {
+public final class SettingsPage extends Page {
   private static final double WIDTH = 760;
-
-  private final PageContext context;
-  private final Translations texts;
-  private final ScrollPane node;
 
   /**
    * Creates the page.
@@ -36,9 +31,8 @@ public final class SettingsPage extends TitledPage {
    * @param home the data folder of Trainyard
    */
   public SettingsPage(PageContext context, TrainyardHome home) {
-    super(PageName.SETTINGS, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.SETTINGS, context);
+
     TitledCard look =
         new TitledCard(
             texts.get("settings.look"),
@@ -51,12 +45,10 @@ public final class SettingsPage extends TitledPage {
             line(texts.get("settings.home"), LabelFactory.of(home.folder().toString(), "mono")),
             LabelFactory.wrapped(texts.get("settings.fonts"), "caption"));
     VBox page =
-        new VBox(
-            new ClustersCard(context, home).node(), look, KeyboardShortcutsCard.of(texts), about);
+        new VBox(new ClustersCard(context, home), look, KeyboardShortcutsCard.of(texts), about);
     page.getStyleClass().add("page");
     page.setMaxWidth(WIDTH + 48);
-    node = new ScrollPane(page);
-    node.setFitToWidth(true);
+    setContent(Nodes.scrolling(page));
   }
 
   private static HBox line(String name, Node value) {
@@ -114,10 +106,5 @@ public final class SettingsPage extends TitledPage {
               context.preferences().change(settings -> settings.withChartsPerSecond(times));
             });
     return LabelFactory.line(12, slider, value);
-  }
-
-  @Override
-  public Node node() {
-    return node;
   }
 }

@@ -4,11 +4,11 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -17,8 +17,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -52,7 +50,7 @@ final class AdditionalSettingsSection extends VBox {
     super(14);
     this.texts = texts;
     this.settings = settings;
-    groups.managedProperty().bind(groups.visibleProperty());
+    Nodes.collapseIfHidden(groups);
     getChildren().addAll(head(preferences), groups);
     showOpen(toggle.isSelected());
   }
@@ -67,15 +65,14 @@ final class AdditionalSettingsSection extends VBox {
     toggle.selectedProperty().addListener((o, before, open) -> showOpen(open));
     toggle.setOnAction(event -> preferences.remember(VIEW, new SavedView(toggle.isSelected())));
     summary.setMinWidth(0);
-    summary.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(summary, Priority.ALWAYS);
+    Nodes.fillWidth(summary);
     suggest.setText(texts.texts().get("training.suggest"));
     suggest.setId("suggest");
     suggest.getStyleClass().add("small");
     suggest.setMinWidth(USE_PREF_SIZE);
     suggest.setTooltip(suggested);
     suggest.setOnAction(event -> useSuggestions());
-    suggest.managedProperty().bind(suggest.visibleProperty());
+    Nodes.collapseIfHidden(suggest);
     return LabelFactory.line(8, toggle, summary, suggest);
   }
 
@@ -135,7 +132,7 @@ final class AdditionalSettingsSection extends VBox {
   }
 
   private Node group(Group group, List<HyperparameterField> members) {
-    String title = texts.texts().get("training.group." + group.name().toLowerCase(Locale.ROOT));
+    String title = texts.texts().of("training.group.", group);
     FlowPane pane = new FlowPane(24, 14);
     pane.getChildren().addAll(members);
     return new VBox(10, LabelFactory.of(title, "strong"), pane);

@@ -3,7 +3,6 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
-import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
@@ -50,13 +49,13 @@ final class BasicFieldsGrid extends GridPane {
     add(tags, 2, 1, 2, 1);
   }
 
-  void showHints(TrainingForecast forecast, String suggestedName) {
+  void showHints(TrainingOutlook outlook, String suggestedName) {
     hint(
         epochs,
         form.epochsError(),
-        forecast
+        outlook
             .estimatedTime()
-            .map(time -> ExpectedTimeTexts.of(texts, time))
+            .map(time -> texts.formats().expected(time))
             .orElse(texts.get("training.hint.epochs")));
     hint(
         batch,
@@ -72,10 +71,6 @@ final class BasicFieldsGrid extends GridPane {
   }
 
   private void hint(FormField box, Optional<Fault> error, String usual) {
-    if (error.isPresent()) {
-      box.showError(error.get().text(texts));
-    } else {
-      box.showHint(usual);
-    }
+    box.show(error.map(fault -> fault.text(texts)), usual);
   }
 }

@@ -7,7 +7,6 @@ import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOptions;
 import io.trainyard.desktop.choice.NewestDataset;
-import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -31,7 +31,7 @@ import org.controlsfx.control.PrefixSelectionComboBox;
  * The choice of a dataset, with its size. Loads the defaults that fit each chosen dataset into the
  * form.
  */
-final class DatasetChoice {
+final class DatasetChoice extends HBox {
   private static final double BOX_WIDTH = 220;
 
   private final PageContext context;
@@ -40,8 +40,7 @@ final class DatasetChoice {
   private final Runnable onChange;
   private final ComboBox<String> box = new PrefixSelectionComboBox<>();
   private final Label facts = LabelFactory.wrapped("", "caption");
-  private final Label choice = LabelFactory.wrapped("", "muted");
-  private final HBox node;
+  private final Label choice = LabelFactory.optional("muted");
   private final NewestDataset newest = new NewestDataset();
   private final Selection selection = new Selection();
   private List<DatasetView> stored = List.of();
@@ -58,18 +57,19 @@ final class DatasetChoice {
    * @param onChange called when datasets or defaults have been loaded
    */
   DatasetChoice(PageContext context, NewTrainingViewModel form, Runnable onChange) {
+    super(12);
     this.context = context;
     this.texts = context.texts();
     this.form = form;
     this.onChange = onChange;
     Label title = LabelFactory.of(texts.get("training.dataset"), "card-title");
     title.setMinWidth(Label.USE_PREF_SIZE);
-    node = LabelFactory.line(12, title, box, facts);
+    setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(title, box, facts);
     box.setMinWidth(BOX_WIDTH);
     box.setMaxWidth(BOX_WIDTH);
     box.setId("dataset");
     choice.setId("choice");
-    choice.managedProperty().bind(choice.textProperty().isNotEmpty());
     box.setAccessibleText(texts.get("training.dataset"));
     box.getItems().setAll(TaskRequest.DEFAULT_DATASET);
     box.valueProperty().bindBidirectional(form.dataset());
@@ -79,10 +79,6 @@ final class DatasetChoice {
               settled = true;
               loadDefaults();
             });
-  }
-
-  Node node() {
-    return node;
   }
 
   /** Why the master recommends the selected model. */
@@ -117,7 +113,7 @@ final class DatasetChoice {
 
   /** Loads the datasets, and then the defaults for the chosen one. */
   void load() {
-    if (isConnected()) {
+    if (context.isConnected()) {
       String wanted = form.dataset().get();
       context.start(
           BackgroundTask.unlisted(texts.get("training.dataset"), progress -> listWith(wanted))
@@ -134,12 +130,8 @@ final class DatasetChoice {
         : list.datasets();
   }
 
-  private boolean isConnected() {
-    return context.connection().state().get() instanceof ConnectionState.Connected;
-  }
-
   private DatasetsClient client() {
-    return context.connection().client().datasets();
+    return context.client().datasets();
   }
 
   private void show(List<DatasetView> datasets) {
@@ -175,7 +167,7 @@ final class DatasetChoice {
     context.start(
         selection.guard(
             BackgroundTask.unlisted(id, progress -> client().defaults(id))
-                .onSuccess((DatasetDefaultsView defaults) -> useDefaults(dataset.get(), defaults))
+                .onSuccess(defaults -> useDefaults(dataset.get(), defaults))
                 // The master checks the settings again, so the usual ones are good enough.
                 .onFailure(failure -> useUsualDefaults())));
   }

@@ -104,11 +104,9 @@ final class HyperparameterField extends HBox {
 
   /** Shows what is wrong with the input, or else the allowed values. */
   void showFault() {
-    settings
-        .error(hyperparameter, model)
-        .ifPresentOrElse(
-            fault -> field.showError(fault.text(texts.texts())),
-            () -> field.showHint(isTyped() ? texts.allowed(hyperparameter.type()) : ""));
+    field.show(
+        settings.error(hyperparameter, model).map(fault -> fault.text(texts.texts())),
+        isTyped() ? texts.allowed(hyperparameter.type()) : "");
     control.setAccessibleHelp(texts.help(hyperparameter) + " " + control.getAccessibleHelp());
   }
 

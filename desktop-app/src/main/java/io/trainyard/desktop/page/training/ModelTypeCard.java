@@ -9,7 +9,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.text.ExpectedTimeTexts;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -23,8 +23,6 @@ import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -54,20 +52,19 @@ final class ModelTypeCard extends VBox {
         LabelFactory.strong(
             model.pretrained() ? texts.get("training.pretrained") : model.type().name());
     recommended = LabelFactory.of(texts.get("training.recommended"), "recommended");
-    recommended.managedProperty().bind(recommended.visibleProperty());
+    Nodes.collapseIfHidden(recommended);
     FlowPane heading = new FlowPane(8, 0, name, kind);
     heading.setRowValignment(VPos.BASELINE);
     getChildren().addAll(diagram, heading, text, size, new FlowPane(8, 0, recommended, time));
-    HBox.setHgrow(this, Priority.ALWAYS);
+    Nodes.fillWidth(this);
     setPrefWidth(320);
     setMinWidth(0);
-    setMaxWidth(Double.MAX_VALUE);
     setId(
         "model-"
             + (model.pretrained() ? "pretrained" : model.type().name().toLowerCase(Locale.ROOT)));
     ClickableNode.makeClickable(this, name.getText(), choose);
     setAccessibleRole(AccessibleRole.RADIO_BUTTON);
-    managedProperty().bind(visibleProperty());
+    Nodes.collapseIfHidden(this);
   }
 
   /**
@@ -96,14 +93,14 @@ final class ModelTypeCard extends VBox {
 
   private void describe(Encoder encoder, String layers) {
     kind.setText(encoder.key());
-    purpose = texts.get("training.pretrained." + encoder.input().name().toLowerCase(Locale.ROOT));
+    purpose = texts.of("training.pretrained.", encoder.input());
     size.setText(
         layers + " · " + texts.get("training.weights", texts.formats().bytes(encoder.bytes())));
   }
 
   private void describe(String layers, boolean measured) {
     ModelType type = model.type();
-    Locale language = texts.language().locale();
+    Locale language = texts.locale();
     kind.setText(type.label(language));
     int epochs = Hyperparameters.defaultsOf(type).epochs();
     purpose =
@@ -119,7 +116,7 @@ final class ModelTypeCard extends VBox {
   }
 
   void showTime(Optional<Duration> expected) {
-    time.setText(expected.map(known -> ExpectedTimeTexts.of(texts, known)).orElse(""));
+    time.setText(expected.map(known -> texts.formats().expected(known)).orElse(""));
   }
 
   void setRecommended(boolean best) {
@@ -143,9 +140,6 @@ final class ModelTypeCard extends VBox {
     setFocusTraversable(suitable);
     String title = name.getText() + ", " + kind.getText();
     setAccessibleText(suitable ? title : title + ", " + reason.get());
-    getStyleClass().remove("unsuitable");
-    if (!suitable) {
-      getStyleClass().add("unsuitable");
-    }
+    Nodes.mark(this, "unsuitable", !suitable);
   }
 }

@@ -6,16 +6,16 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
+import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.HyperparameterTexts;
-import io.trainyard.desktop.text.Translations;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,9 +34,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Selects model, dataset and hyperparameters for a new training and starts it. */
-public final class NewTrainingPage extends TitledPage {
-  private final PageContext context;
-  private final Translations texts;
+public final class NewTrainingPage extends Page {
+
   private final NewTrainingViewModel form;
   private final TrainingStarter starter;
   private final Map<ModelOption, ModelTypeCard> cards = new LinkedHashMap<>();
@@ -44,7 +43,7 @@ public final class NewTrainingPage extends TitledPage {
   private final BasicFieldsGrid basics;
   private final AdditionalSettingsSection more;
   private final StartColumn startColumn;
-  private final ScrollPane node;
+
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final ChangeListener<ConnectionState> connectionListener =
       (o, before, now) -> connectionChanged(before, now);
@@ -52,9 +51,8 @@ public final class NewTrainingPage extends TitledPage {
   private boolean sending;
 
   public NewTrainingPage(PageContext context) {
-    super(PageName.TRAINING, context.texts());
-    this.context = context;
-    this.texts = context.texts();
+    super(PageName.TRAINING, context);
+
     this.form = new NewTrainingViewModel(texts);
     this.starter = new TrainingStarter(context);
     this.dataset = new DatasetChoice(context, form, this::refresh);
@@ -62,7 +60,7 @@ public final class NewTrainingPage extends TitledPage {
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
     startColumn = new StartColumn(texts, this::start, this::race);
-    node = build();
+    setContent(build());
     bind();
     refresh();
   }
@@ -79,8 +77,7 @@ public final class NewTrainingPage extends TitledPage {
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(datasetCard(), models, below);
     page.getStyleClass().add("page");
-    ScrollPane scroll = new ScrollPane(page);
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = Nodes.scrolling(page);
     scroll.setFitToHeight(true);
     side.follow(scroll, page, below);
     return scroll;
@@ -90,8 +87,8 @@ public final class NewTrainingPage extends TitledPage {
     Button add =
         Buttons.of(
             texts.get("training.addData"), () -> new DataChooser(context).pickFiles(startColumn));
-    HBox.setHgrow(dataset.node(), Priority.ALWAYS);
-    HBox card = new HBox(12, dataset.node(), add);
+    HBox.setHgrow(dataset, Priority.ALWAYS);
+    HBox card = new HBox(12, dataset, add);
     card.getStyleClass().add("card");
     card.setMinHeight(Region.USE_PREF_SIZE);
     return card;
@@ -127,16 +124,15 @@ public final class NewTrainingPage extends TitledPage {
 
   private void refresh() {
     cards.forEach(this::showCard);
-    TrainingForecast forecast =
-        new TrainingForecast(
-            texts, form, context.connection().snapshot().get(), dataset.chosen().orElse(null));
+    TrainingOutlook outlook =
+        new TrainingOutlook(texts, form, context.snapshot(), dataset.chosen().orElse(null));
     // The selected model has its own settings, and perhaps the speed of an earlier run.
     Optional.ofNullable(cards.get(form.model().get()))
-        .ifPresent(card -> card.showTime(forecast.estimatedTime()));
+        .ifPresent(card -> card.showTime(outlook.estimatedTime()));
     dataset.showFacts();
-    basics.showHints(forecast, suggestedName(form.model().get(), List.of()));
+    basics.showHints(outlook, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
-    startColumn.showSteps(forecast);
+    startColumn.showSteps(outlook);
     updateButtons();
   }
 
@@ -152,7 +148,7 @@ public final class NewTrainingPage extends TitledPage {
   private String suggestedName(ModelOption model, Collection<TaskRequest> unsent) {
     List<String> names =
         Stream.concat(
-                context.connection().snapshot().get().runs().stream().map(RunView::name),
+                context.snapshot().runs().stream().map(RunView::name),
                 unsent.stream().map(TaskRequest::name))
             .filter(Objects::nonNull)
             .toList();
@@ -164,7 +160,7 @@ public final class NewTrainingPage extends TitledPage {
 
   private void updateButtons() {
     Optional<Fault> error = form.firstError();
-    boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
+    boolean up = context.isConnected();
     startColumn.showButtons(
         error.isPresent() || sending || !up || dataset.awaitsDefaults(),
         form.parent().isEmpty() ? form.racers().size() : 0);
@@ -187,7 +183,7 @@ public final class NewTrainingPage extends TitledPage {
                 progress ->
                     open ? starter.submit(request) : starter.submit(model.type(), request, parent))
             .onSuccess(
-                (String runId) -> {
+                runId -> {
                   resetForm();
                   context.navigation().openRun(runId);
                 })
@@ -208,7 +204,7 @@ public final class NewTrainingPage extends TitledPage {
     send(
         BackgroundTask.of(texts.get("training.starting"), progress -> starter.submitAll(requests))
             .onSuccess(
-                (List<String> ids) -> {
+                ids -> {
                   resetForm();
                   context.navigation().compare(ids);
                 })
@@ -248,15 +244,10 @@ public final class NewTrainingPage extends TitledPage {
 
   /** Fills the form with the settings of a run to clone. */
   public void cloneOf(RunView run) {
-    String datasetName = context.connection().snapshot().get().datasets().of(run);
+    String datasetName = context.snapshot().datasets().of(run);
     dataset.select(datasetName);
     form.fillFrom(run, datasetName);
     refresh();
-  }
-
-  @Override
-  public Node node() {
-    return node;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class StartColumn extends VBox {
   private final VBox steps = new VBox(10);
   private final Button start;
   private final Button race;
-  private final Label problem = LabelFactory.wrapped("", "field-hint", "wrong");
+  private final Label problem = LabelFactory.optional("field-hint", "wrong");
 
   StartColumn(Translations texts, Runnable onStart, Runnable onRace) {
     super(16);
@@ -38,25 +39,22 @@ final class StartColumn extends VBox {
     start.setDefaultButton(true);
     race.setMaxWidth(Double.MAX_VALUE);
     race.setId("race");
-    race.managedProperty().bind(race.visibleProperty());
+    Nodes.collapseIfHidden(race);
     problem.setMaxWidth(Double.MAX_VALUE);
     problem.setAlignment(Pos.CENTER);
     problem.setId("start-problem");
-    problem.managedProperty().bind(problem.textProperty().isNotEmpty());
     // Above the explanation, the buttons are visible in a small window, too.
     VBox buttons = new VBox(8, start, problem, race);
     TitledCard explanation = new TitledCard(texts.get("training.will"), steps);
     VBox.setVgrow(explanation, Priority.ALWAYS);
     getChildren().addAll(buttons, explanation);
-    setMinWidth(WIDTH);
-    setPrefWidth(WIDTH);
-    setMaxWidth(WIDTH);
+    Nodes.fixWidth(this, WIDTH);
   }
 
-  void showSteps(TrainingForecast forecast) {
+  void showSteps(TrainingOutlook outlook) {
     List<Node> lines = new ArrayList<>();
     int number = 1;
-    for (String step : forecast.steps()) {
+    for (String step : outlook.steps()) {
       lines.add(LabelFactory.wrapped(number++ + " · " + step, "muted"));
     }
     steps.getChildren().setAll(lines);

@@ -24,7 +24,7 @@ record TrainingStarter(PageContext context) {
   String submit(ModelType model, TaskRequest request, @Nullable RunView parent) {
     if (parent != null) {
       try {
-        String parentDataset = context.connection().snapshot().get().datasets().of(parent);
+        String parentDataset = context.snapshot().datasets().of(parent);
         return runs()
             .vary(parent.runId(), CloneRequestBuilder.of(parent, parentDataset, model, request))
             .runId();
@@ -50,6 +50,6 @@ record TrainingStarter(PageContext context) {
   }
 
   private RunsClient runs() {
-    return context.connection().client().runs();
+    return context.client().runs();
   }
 }

@@ -111,7 +111,7 @@ class SoundInputTest implements Questions {
   }
 
   @Override
-  public void askPicture(Supplier<byte[]> file) {
+  public void askFile(Supplier<byte[]> file) {
     asked.add(PlainWav.samples(file.get()));
   }
 
@@ -126,7 +126,7 @@ class SoundInputTest implements Questions {
   }
 
   @Override
-  public Function<byte[], HeardClip> listener() {
+  public Function<byte[], HeardClip> clipDecoder() {
     throw new UnsupportedOperationException();
   }
 }

@@ -74,7 +74,9 @@ class CompareTableTest {
     List<RunView> runs =
         List.of(SampleRuns.estimated("a", 0.9, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
     List<String> texts =
-        texts(comparison, new ClusterSnapshot(null, null, runs, DatasetNames.NONE, Instant.EPOCH));
+        texts(
+            comparison,
+            new ClusterSnapshot(null, null, runs, List.of(), DatasetNames.NONE, Instant.EPOCH));
 
     assertThat(texts.subList(2, 4))
         .containsExactly("Erwartet bei neuen Elementen", "90 % (85 bis 94)");
@@ -89,6 +91,7 @@ class CompareTableTest {
             null,
             null,
             List.of(SampleRuns.run("calm", RunState.SUCCEEDED)),
+            List.of(),
             DatasetNames.NONE,
             Instant.EPOCH);
     Comparison comparison =

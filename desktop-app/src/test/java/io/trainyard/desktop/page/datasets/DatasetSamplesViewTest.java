@@ -27,10 +27,10 @@ class DatasetSamplesViewTest {
             () -> {
               DatasetSamplesView view = new DatasetSamplesView(new Translations(Language.ENGLISH));
               view.show(List.of(), clips, "", List.of(new ClassCount("dog", 5, 0)));
-              Scene scene = new Scene(new StackPane(view.node()), 450, 200);
+              Scene scene = new Scene(new StackPane(view), 450, 200);
               scene.getRoot().applyCss();
               scene.getRoot().layout();
-              return view.node().lookupAll(".clip").stream().filter(Node::isVisible).count();
+              return view.lookupAll(".clip").stream().filter(Node::isVisible).count();
             });
 
     assertThat(visible).isEqualTo(2);

@@ -135,7 +135,7 @@ class UploadOptionsPaneTest {
   }
 
   private Node node(String selector) {
-    return ((Parent) pane.node()).lookup(selector);
+    return ((Parent) pane).lookup(selector);
   }
 
   private static Path file(Path folder, String name) throws IOException {

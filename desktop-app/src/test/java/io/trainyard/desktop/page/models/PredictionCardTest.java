@@ -175,7 +175,7 @@ class PredictionCardTest {
     prediction.loadDetails(() -> {});
     held.doAll();
 
-    prediction.ask(new ModelQuestion.Picture(() -> new byte[1]));
+    prediction.ask(new ModelQuestion.FileItem(() -> new byte[1]));
     held.doAll();
 
     assertThat(api.requests).isNotEmpty().noneMatch(asked -> asked.startsWith("similar"));

@@ -43,7 +43,7 @@ class SimilarPicturesViewModelTest {
     assertThat(similar.found().get().failure()).hasMessage("No master answers.");
   }
 
-  private static ModelQuestion.Picture picture(int bytes) {
-    return new ModelQuestion.Picture(() -> new byte[bytes]);
+  private static ModelQuestion.FileItem picture(int bytes) {
+    return new ModelQuestion.FileItem(() -> new byte[bytes]);
   }
 }

@@ -18,7 +18,7 @@ class ClassFiguresViewTest {
   @TempDir Path folder;
 
   @Test
-  void aTagHasItsThresholdAndSureness() throws Exception {
+  void aTagHasItsThresholdAndConfidence() throws Exception {
     WindowThread.start();
     List<String> words =
         WindowThread.get(
@@ -39,7 +39,7 @@ class ClassFiguresViewTest {
                       List.of()),
                   List.of(),
                   true);
-              return ((ScrollPane) view.node())
+              return ((ScrollPane) view)
                   .getContent().lookupAll(".label").stream()
                       .map(label -> ((Label) label).getText())
                       .toList();

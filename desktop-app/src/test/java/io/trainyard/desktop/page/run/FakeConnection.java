@@ -40,7 +40,9 @@ public final class FakeConnection implements ClusterConnection {
   }
 
   public void setRuns(RunView... runs) {
-    setSnapshot(new ClusterSnapshot(null, null, List.of(runs), DatasetNames.NONE, Instant.now()));
+    setSnapshot(
+        new ClusterSnapshot(
+            null, null, List.of(runs), List.of(), DatasetNames.NONE, Instant.now()));
   }
 
   public void setSnapshot(ClusterSnapshot snapshot) {

@@ -22,7 +22,7 @@ class VariedHyperparameterRowsTest {
     List<Object> offered =
         WindowThread.get(
             () -> {
-              Node rows = new VariedHyperparameterRows(form, new SearchTexts(texts)).node();
+              Node rows = new VariedHyperparameterRows(form, new SearchTexts(texts));
               ((MenuButton) rows.lookup("#add-hyperparameter")).getItems().get(1).fire();
               return rows.lookupAll(".combo-box").stream()
                   .map(node -> (ComboBox<?>) node)

@@ -31,7 +31,8 @@ class ChunksCardTest {
         new TestMaster().on(ROUTE, new ChunkMap("id", 1, true, List.of(CHUNK)))) {
       FakeConnection connection = new FakeConnection(master.client());
       DatasetNames names = new DatasetNames(Map.of("id", "homes"));
-      connection.setSnapshot(new ClusterSnapshot(null, null, List.of(), names, Instant.EPOCH));
+      connection.setSnapshot(
+          new ClusterSnapshot(null, null, List.of(), List.of(), names, Instant.EPOCH));
       ChunksCard card = WindowThread.get(() -> new ChunksCard(window.context(connection, folder)));
 
       WindowThread.get(() -> refreshThreeTimes(card));
@@ -47,6 +48,6 @@ class ChunksCardTest {
       card.refresh();
     }
     window.tasks().doAll();
-    return card.node().note().getText();
+    return card.note().getText();
   }
 }

@@ -63,6 +63,7 @@ class ServicesViewModelTest {
                     List.of(
                         SampleRuns.run(
                             "3f2a", RunState.RUNNING, run -> run.put("worker", "elsewhere"))),
+                    List.of(),
                     DatasetNames.NONE,
                     Instant.EPOCH),
                 box,
@@ -109,7 +110,7 @@ class ServicesViewModelTest {
     ClusterView view = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     return new ServicesViewModel(
         new Translations(Language.ENGLISH),
-        new ClusterSnapshot(view, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+        new ClusterSnapshot(view, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
         null,
         OptionalDouble.empty());
   }
@@ -127,7 +128,12 @@ class ServicesViewModelTest {
         new ServicesViewModel(
                 new Translations(Language.ENGLISH),
                 new ClusterSnapshot(
-                    cluster, null, List.of(), DatasetNames.NONE, Instant.ofEpochSecond(20)),
+                    cluster,
+                    null,
+                    List.of(),
+                    List.of(),
+                    DatasetNames.NONE,
+                    Instant.ofEpochSecond(20)),
                 null,
                 OptionalDouble.empty())
             .workers();
@@ -146,7 +152,8 @@ class ServicesViewModelTest {
     assertThat(
             new ServicesViewModel(
                     new Translations(Language.ENGLISH),
-                    new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+                    new ClusterSnapshot(
+                        cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
                     local(worker("worker-1", State.STARTING)),
                     OptionalDouble.empty())
                 .workers())
@@ -185,7 +192,8 @@ class ServicesViewModelTest {
     ClusterView cluster = new ClusterView("UP", "1", health, workers, List.of(), 0, 0);
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),
-            new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+            new ClusterSnapshot(
+                cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
             null,
             OptionalDouble.empty())
         .workers().stream().map(ServiceSummary::facts).toList();
@@ -229,7 +237,7 @@ class ServicesViewModelTest {
     ServicesViewModel model =
         new ServicesViewModel(
             new Translations(Language.GERMAN),
-            new ClusterSnapshot(null, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+            new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
             local(crashed),
             OptionalDouble.empty());
 
@@ -242,7 +250,7 @@ class ServicesViewModelTest {
     Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     ClusterSnapshot last =
-        new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH);
+        new ClusterSnapshot(cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH);
 
     assertThat(
             new ServicesViewModel(
@@ -260,7 +268,8 @@ class ServicesViewModelTest {
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),
-            new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+            new ClusterSnapshot(
+                cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
             local(services),
             OptionalDouble.empty())
         .stores().stream()

@@ -102,6 +102,7 @@ class NewTrainingViewModelTest {
         List.of(
             new ModelDefaultsView(ModelType.MLP, new Hyperparameters(72, 8, 0.001, 42), null),
             new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")),
+        null,
         null);
   }
 

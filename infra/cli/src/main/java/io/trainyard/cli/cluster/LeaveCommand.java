@@ -1,11 +1,11 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.Console;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.SupervisorClient;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.sharing.JoinedCluster;
@@ -39,7 +39,7 @@ public final class LeaveCommand implements Callable<Integer> {
       end.shutDown();
     }
     reportTo(cluster);
-    FileTree.delete(joined.folder());
+    PatientFiles.deleteTree(joined.folder());
     console.print("This computer has left the cluster at " + cluster.address() + ".");
     return ExitCode.OK;
   }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.cluster;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -61,7 +62,7 @@ record LocalClusterDataPurge(List<Path> folders) {
 
   void deleteAll() throws IOException {
     for (Path folder : folders) {
-      FileTree.delete(folder);
+      PatientFiles.deleteTree(folder);
     }
   }
 }

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.install.JavaInstallation;
 import io.trainyard.localcluster.install.ServiceJava;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +37,7 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
 
   /** The next use makes another one. */
   public static void delete(LocalClusterFolder folder) throws IOException {
-    FileTree.delete(folder.root().resolve(FOLDER));
+    PatientFiles.deleteTree(folder.root().resolve(FOLDER));
   }
 
   /**
@@ -60,7 +58,8 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
   /** By which other computers recognise the cluster. */
   public String fingerprint(String password) throws IOException {
     try {
-      return Fingerprint.of(load(keyStore, password.toCharArray()).getCertificate(ALIAS));
+      return Fingerprint.of(
+          KeyStore.getInstance(keyStore.toFile(), password.toCharArray()).getCertificate(ALIAS));
     } catch (GeneralSecurityException e) {
       throw new IOException("The certificate " + keyStore + " cannot be read", e);
     }
@@ -74,7 +73,8 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     try (OutputStream out = Files.newOutputStream(trustStore)) {
       KeyStore trusted = KeyStore.getInstance(TYPE);
       trusted.load(null, password);
-      trusted.setCertificateEntry(ALIAS, load(part, password).getCertificate(ALIAS));
+      trusted.setCertificateEntry(
+          ALIAS, KeyStore.getInstance(part.toFile(), password).getCertificate(ALIAS));
       trusted.store(out, password);
     } catch (GeneralSecurityException e) {
       throw new IOException("The certificate " + trustStore + " cannot be written", e);
@@ -111,15 +111,6 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
     if (process.onExit().join().exitValue() != 0) {
       throw new LocalClusterException("The cluster's certificate could not be created: " + output);
-    }
-  }
-
-  private static KeyStore load(Path file, char[] password)
-      throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(file)) {
-      KeyStore store = KeyStore.getInstance(TYPE);
-      store.load(in, password);
-      return store;
     }
   }
 }

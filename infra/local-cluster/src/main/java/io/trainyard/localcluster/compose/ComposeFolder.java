@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ public record ComposeFolder(Path folder, Path secrets) {
                       VARIABLE + " is " + named + ", which has no " + FILE + "."));
     }
     return Stream.of(Installation.ownLocation(), Path.of("").toAbsolutePath())
-        .flatMap(ComposeFolder::withParents)
+        .flatMap(start -> Stream.iterate(start, Objects::nonNull, Path::getParent))
         .map(place -> of(place.resolve(PATH_IN_SOURCES), own))
         .flatMap(Optional::stream)
         .findFirst()
@@ -139,14 +140,5 @@ public record ComposeFolder(Path folder, Path secrets) {
       throw new LocalClusterException(
           "The file " + file + " cannot be read: " + e.getMessage() + ".", e);
     }
-  }
-
-  /** The given folder and all its parents. */
-  private static Stream<Path> withParents(Path place) {
-    List<Path> found = new ArrayList<>();
-    for (Path folder = place; folder != null; folder = folder.getParent()) {
-      found.add(folder);
-    }
-    return found.stream();
   }
 }

@@ -15,19 +15,12 @@ import java.util.Optional;
  * Runs Docker Compose, either the plugin ({@code docker compose}) or the separate program ({@code
  * docker-compose}). Its output goes to this process's output. Blocking.
  */
-public final class ComposeTool {
+public record ComposeTool(ComposeFolder folder, List<String> program, String project) {
+  /** Ends the sentence about a failure whose reason Compose has printed before. */
+  public static final String SEE_ABOVE = "see above.";
+
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
-
-  private final ComposeFolder folder;
-  private final List<String> program;
-  private final String project;
-
-  private ComposeTool(ComposeFolder folder, List<String> program, String project) {
-    this.folder = folder;
-    this.program = program;
-    this.project = project;
-  }
 
   /**
    * Finds the tool for this folder.
@@ -36,7 +29,7 @@ public final class ComposeTool {
    */
   public static ComposeTool in(ComposeFolder folder, Map<String, String> environment) {
     String project = environment.getOrDefault("COMPOSE_PROJECT_NAME", "trainyard");
-    return program()
+    return installedProgram()
         .map(program -> new ComposeTool(folder, program, project))
         .orElseThrow(
             () ->
@@ -47,10 +40,10 @@ public final class ComposeTool {
 
   /** Whether one of them is installed. Docker's engine need not run. */
   public static boolean isInstalled() {
-    return program().isPresent();
+    return installedProgram().isPresent();
   }
 
-  private static Optional<List<String>> program() {
+  private static Optional<List<String>> installedProgram() {
     return PROGRAMS.stream().filter(ComposeTool::answers).findFirst();
   }
 
@@ -72,7 +65,7 @@ public final class ComposeTool {
     }
     int code = compose.start().waitFor();
     if (code != 0) {
-      throw new LocalClusterException("`" + String.join(" ", line) + "` failed, see above.");
+      throw new LocalClusterException("`" + String.join(" ", line) + "` failed, " + SEE_ABOVE);
     }
   }
 

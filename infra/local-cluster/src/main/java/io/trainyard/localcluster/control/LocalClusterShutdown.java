@@ -1,12 +1,11 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Stops the local cluster that runs in a home folder, even if its supervisor does not answer.
@@ -57,13 +56,6 @@ public final class LocalClusterShutdown {
   }
 
   private static boolean awaitExit(ProcessHandle process) throws InterruptedException {
-    try {
-      process.onExit().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      return true;
-    } catch (TimeoutException e) {
-      return false;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    }
+    return OrphanProcessCleanup.awaitExits(List.of(process), TIMEOUT);
   }
 }

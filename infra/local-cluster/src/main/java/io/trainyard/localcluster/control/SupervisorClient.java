@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * blocks for at most five seconds. A request for the status is repeated while the supervisor lives
  * but does not answer, as may happen on a busy computer. Thread-safe.
  */
-public final class SupervisorClient {
+public record SupervisorClient(TrainyardHome home, Duration timeout) {
   private static final Logger LOG = LoggerFactory.getLogger(SupervisorClient.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ATTEMPTS = 3;
@@ -31,16 +31,8 @@ public final class SupervisorClient {
   /** At five seconds each, these attempts take one minute. */
   private static final int WATCH_ATTEMPTS = 12;
 
-  private final TrainyardHome home;
-  private final Duration timeout;
-
   public SupervisorClient(TrainyardHome home) {
     this(home, TIMEOUT);
-  }
-
-  SupervisorClient(TrainyardHome home, Duration timeout) {
-    this.home = home;
-    this.timeout = timeout;
   }
 
   /**
@@ -63,7 +55,7 @@ public final class SupervisorClient {
    * @throws LocalClusterException if the cluster cannot have another worker, or none runs
    */
   public String addWorker() throws IOException {
-    return send("POST", "/workers", timeout).orElseThrow(SupervisorClient::notRunning).worker();
+    return change("POST", "/workers").worker();
   }
 
   /**
@@ -74,28 +66,22 @@ public final class SupervisorClient {
    */
   public void removeWorker(String name) throws IOException {
     String path = "/workers/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    if (send("DELETE", path, timeout).isEmpty()) {
-      throw notRunning();
-    }
+    change("DELETE", path);
   }
 
   /** Lets other computers join the cluster. Returns before the gateway is ready. */
   public void share() throws IOException {
-    if (send("POST", "/sharing", timeout).isEmpty()) {
-      throw notRunning();
-    }
+    change("POST", "/sharing");
   }
 
   /** Disconnects all other computers. */
   public void stopSharing() throws IOException {
-    if (send("DELETE", "/sharing", timeout).isEmpty()) {
-      throw notRunning();
-    }
+    change("DELETE", "/sharing");
   }
 
-  private static LocalClusterException notRunning() {
-    return new LocalClusterException(
-        "No local cluster is running; start one with `trainyard start`.");
+  private Answer change(String method, String path) throws IOException {
+    String notRunning = "No local cluster is running; start one with `trainyard start`.";
+    return send(method, path, timeout).orElseThrow(() -> new LocalClusterException(notRunning));
   }
 
   /** The supervisor's process. Empty if it does not run. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The content of {@code supervisor.json}: the process and the HTTP port of the supervisor. */
 record SupervisorFile(ProcessIdentity process, int port) {
   void write(Path file) throws IOException {
-    PrivateFile.write(file, Json.pretty(this) + "\n");
+    PrivateFile.writeJson(file, this);
   }
 
   /** Empty if there is no such file, or the process that wrote it no longer runs. */

@@ -23,17 +23,11 @@ import java.util.Map;
  * Starts the supervisor in the background, detached from the terminal: neither Ctrl+C nor closing
  * the window stops it.
  */
-public final class SupervisorLauncher {
+public record SupervisorLauncher(SupervisorOptions options) {
   /** The system property with the id of the process that has started the supervisor. */
   static final String STARTER = "trainyard.starter";
 
   private static final long MAX_LOG_BYTES = 5L << 20;
-
-  private final SupervisorOptions options;
-
-  public SupervisorLauncher(SupervisorOptions options) {
-    this.options = options;
-  }
 
   /**
    * Returns once {@link SupervisorClient} can connect to the supervisor, or the supervisor has

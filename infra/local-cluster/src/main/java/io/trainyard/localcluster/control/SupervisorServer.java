@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.LocalAccessToken;
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +43,7 @@ final class SupervisorServer implements AutoCloseable {
 
   private final HttpServer server;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(work -> daemon("supervisor-server", work));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("supervisor-server"));
   private final LocalAccessToken token;
   private final Commands commands;
   private final StatusRevision revision;
@@ -198,11 +199,5 @@ final class SupervisorServer implements AutoCloseable {
       exchange.sendResponseHeaders(code, json.length);
       exchange.getResponseBody().write(json);
     }
-  }
-
-  private static Thread daemon(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.data;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -17,13 +16,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
-/** Deletes folders with all their content and measures their size. Never follows links. */
+/**
+ * Copies folders with all their content, syncs them and measures their size. Never follows links.
+ */
 public final class FileTree {
   private FileTree() {}
-
-  public static void delete(Path root) throws IOException {
-    PatientFiles.deleteTree(root);
-  }
 
   /** Keeps the times of the files. Does nothing if there is no such folder. */
   public static void copy(Path root, Path target) throws IOException {
@@ -84,29 +81,25 @@ public final class FileTree {
   /** Passes on each file with its size in bytes. Skips files that are deleted meanwhile. */
   public static void forEachFile(Path root, ObjLongConsumer<Path> action) throws IOException {
     if (Files.exists(root)) {
-      Files.walkFileTree(root, new Sizes(action));
+      Files.walkFileTree(root, sizes(action));
     }
   }
 
-  private static final class Sizes extends SimpleFileVisitor<Path> {
-    private final ObjLongConsumer<Path> action;
-
-    Sizes(ObjLongConsumer<Path> action) {
-      this.action = action;
-    }
-
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      action.accept(file, attributes.size());
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-      if (failure instanceof NoSuchFileException) {
+  private static SimpleFileVisitor<Path> sizes(ObjLongConsumer<Path> action) {
+    return new SimpleFileVisitor<>() {
+      @Override
+      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        action.accept(file, attributes.size());
         return FileVisitResult.CONTINUE;
       }
-      throw failure;
-    }
+
+      @Override
+      public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+        if (failure instanceof NoSuchFileException) {
+          return FileVisitResult.CONTINUE;
+        }
+        throw failure;
+      }
+    };
   }
 }

@@ -87,7 +87,7 @@ public record LocalClusterFolder(Path root) {
     }
     PrivateFolder.create(root);
     PrivateFile.write(mark, fingerprint.text());
-    FileTree.delete(scratch());
+    PatientFiles.deleteTree(scratch());
     for (String part : new String[] {"config", "data", "log", "scratch"}) {
       Files.createDirectories(root.resolve(part));
     }

@@ -14,21 +14,13 @@ import java.util.Optional;
 /**
  * Checks whether the control center can open its window. A separate process connects to the display
  * but opens no window.
+ *
+ * @param display the value of DISPLAY
  */
-final class DisplayCheck {
+record DisplayCheck(Installation installation, String display) {
   static final String NAME = "Screen";
 
   private static final String MAIN = "io.trainyard.desktop.JavaFxStartCheck";
-  private final Installation installation;
-  private final String display;
-
-  /**
-   * @param display the value of DISPLAY
-   */
-  DisplayCheck(Installation installation, String display) {
-    this.installation = installation;
-    this.display = display;
-  }
 
   static DoctorFinding none() {
     return DoctorFinding.warning(

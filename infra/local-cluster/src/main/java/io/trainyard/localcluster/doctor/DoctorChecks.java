@@ -13,7 +13,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaDownload;
 import io.trainyard.localcluster.install.ServiceJava;
-import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
+import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.NetworkDrive;
 import io.trainyard.localcluster.port.PortAvailability;
@@ -92,13 +92,9 @@ public final class DoctorChecks {
   }
 
   private Optional<JavaDownload> neededJava() {
-    return supportsLocalCluster() && ServiceJava.ofThisMachine().find().isEmpty()
+    return !SystemRequirements.isWindows() && ServiceJava.ofThisMachine().find().isEmpty()
         ? Optional.of(JavaDownload.ofThisMachine(environment))
         : Optional.empty();
-  }
-
-  private static boolean supportsLocalCluster() {
-    return SystemRequirements.supportsLocalCluster(System.getProperty("os.name"));
   }
 
   /** Empty if the Trainyard folder is not usable; the other checks need it. */
@@ -116,7 +112,7 @@ public final class DoctorChecks {
     // This check must run before other processes start. A child process inherits the file that is
     // open for unpacking, and the system does not run a file that is open for writing.
     DoctorFinding redis =
-        supportsLocalCluster()
+        !SystemRequirements.isWindows()
             ? new RedisCheck(home, installation, SearchPath.of(environment)).examine(embedded)
             : DoctorFinding.ok(RedisCheck.NAME, "Only a local cluster needs Redis");
     ExecutorService trials = Executors.newFixedThreadPool(2);
@@ -147,10 +143,10 @@ public final class DoctorChecks {
 
   private static List<DoctorFinding> libraries(TrainyardHome home, Installation installation) {
     try {
-      return new MathsLibraryCheck(new MathsCheckLaunchConfig(home, installation)).examine();
+      return new NativeLibrariesCheck(new NativeCheckLaunchConfig(home, installation)).examine();
     } catch (IOException | LocalClusterException e) {
       return List.of(
-          DoctorFinding.fails(MathsLibraryCheck.NAME, String.valueOf(e.getMessage()), null));
+          DoctorFinding.fails(NativeLibrariesCheck.NAME, String.valueOf(e.getMessage()), null));
     }
   }
 

@@ -10,19 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks that programs can run from the Trainyard folder, where Redis and the maths library are
+ * Checks that programs can run from the Trainyard folder, where Redis and the native libraries are
  * unpacked, and that other users cannot read the token in it.
  */
-final class HomeFolderCheck {
+record HomeFolderCheck(TrainyardHome home) {
   static final String NAME = "Home";
   private static final Set<PosixFilePermission> OF_OTHERS =
       EnumSet.range(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_EXECUTE);
-
-  private final TrainyardHome home;
-
-  HomeFolderCheck(TrainyardHome home) {
-    this.home = home;
-  }
 
   static DoctorFinding unusable(String why) {
     return DoctorFinding.fails(

@@ -5,21 +5,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Checks where MNIST comes from when the first run needs it. */
-final class MnistSourceCheck {
+/**
+ * Checks where MNIST comes from when the first run needs it.
+ *
+ * @param named the folder that TRAINYARD_MNIST_DIR names; may be blank
+ */
+record MnistSourceCheck(String named, Path cache) {
   static final String NAME = "MNIST";
   static final String VARIABLE = "TRAINYARD_MNIST_DIR";
-
-  private final String named;
-  private final Path cache;
-
-  /**
-   * @param named the folder that TRAINYARD_MNIST_DIR names; may be blank
-   */
-  MnistSourceCheck(String named, Path cache) {
-    this.named = named;
-    this.cache = cache;
-  }
 
   DoctorFinding examine() {
     if (!named.isBlank()) {

@@ -18,17 +18,11 @@ import java.util.stream.Stream;
  * Finds the program that listens on a port: in /proc on Linux, where only root sees the processes
  * of other users, and with lsof on macOS.
  */
-final class PortOwnerFinder {
+record PortOwnerFinder(Path proc) {
   private static final String LISTENS = "0A";
   private static final int ADDRESS = 1;
   private static final int STATE = 3;
   private static final int INODE = 9;
-
-  private final Path proc;
-
-  PortOwnerFinder(Path proc) {
-    this.proc = proc;
-  }
 
   /** Such as {@code python3, pid 4711}. */
   static Optional<String> of(int port) {

@@ -14,26 +14,15 @@ import java.util.stream.Collectors;
 /**
  * Checks whether the documented ports are free. The local cluster replaces a port that is in use,
  * unless TRAINYARD_PORTS requires that port.
+ *
+ * @param holder finds the name of the program that listens on a port
+ * @param request the value of TRAINYARD_PORTS
  */
-final class PortsCheck {
+record PortsCheck(
+    PortAvailability portAvailability,
+    IntFunction<Optional<String>> holder,
+    RequestedPorts request) {
   static final String NAME = "Ports";
-
-  private final PortAvailability portAvailability;
-  private final IntFunction<Optional<String>> holder;
-  private final RequestedPorts request;
-
-  /**
-   * @param holder finds the name of the program that listens on a port
-   * @param request the value of TRAINYARD_PORTS
-   */
-  PortsCheck(
-      PortAvailability portAvailability,
-      IntFunction<Optional<String>> holder,
-      RequestedPorts request) {
-    this.portAvailability = portAvailability;
-    this.holder = holder;
-    this.request = request;
-  }
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster, boolean embedded) {
     if (cluster.isPresent()) {

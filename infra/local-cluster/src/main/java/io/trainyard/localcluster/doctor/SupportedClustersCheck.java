@@ -7,21 +7,14 @@ import io.trainyard.localcluster.home.ClusterKind;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks which clusters can run here: the local, the full local, and the one in containers. */
-final class SupportedClustersCheck {
+/**
+ * Checks which clusters can run here: the local, the full local, and the one in containers.
+ *
+ * @param system the value of os.name
+ * @param dockerStatus whether Docker can run containers
+ */
+record SupportedClustersCheck(String system, DockerStatus dockerStatus) {
   static final String NAME = "Clusters";
-
-  private final String system;
-  private final DockerStatus dockerStatus;
-
-  /**
-   * @param system the value of os.name
-   * @param dockerStatus whether Docker can run containers
-   */
-  SupportedClustersCheck(String system, DockerStatus dockerStatus) {
-    this.system = system;
-    this.dockerStatus = dockerStatus;
-  }
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster, @Nullable ClusterKind wanted) {
     return judge(cluster, wanted, SystemRequirements.missingLoopbackAddress(Topology.full()));

@@ -47,7 +47,7 @@ public record ClusterFile(
   }
 
   public void write(Path file) throws IOException {
-    PrivateFile.write(file, Json.pretty(this) + "\n");
+    PrivateFile.writeJson(file, this);
   }
 
   public static ClusterFile read(Path file) throws IOException {

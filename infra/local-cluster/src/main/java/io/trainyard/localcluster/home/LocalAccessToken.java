@@ -31,7 +31,7 @@ public record LocalAccessToken(String secret) {
     }
     LocalAccessToken token = new LocalAccessToken(Files.readString(file, US_ASCII).strip());
     Path header = folder.resolve(HEADER_FILE);
-    String line = token.header() + "\n";
+    String line = "Authorization: " + token.bearer() + "\n";
     if (!Files.exists(header) || !Files.readString(header, US_ASCII).equals(line)) {
       PrivateFile.write(header, line);
     }
@@ -52,10 +52,6 @@ public record LocalAccessToken(String secret) {
   /** Compares in constant time. */
   public boolean isBearer(String authorization) {
     return MessageDigest.isEqual(authorization.getBytes(US_ASCII), bearer().getBytes(US_ASCII));
-  }
-
-  private String header() {
-    return "Authorization: " + bearer();
   }
 
   @Override

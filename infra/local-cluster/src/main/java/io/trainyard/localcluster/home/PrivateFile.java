@@ -2,6 +2,7 @@ package io.trainyard.localcluster.home;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
@@ -29,5 +30,9 @@ public final class PrivateFile {
     } finally {
       PatientFiles.delete(part);
     }
+  }
+
+  public static void writeJson(Path file, Object value) throws IOException {
+    write(file, Json.pretty(value) + "\n");
   }
 }

@@ -12,11 +12,6 @@ public final class PrivateFolder {
   /** Creates the folder if it is missing. */
   public static void create(Path folder) throws IOException {
     Files.createDirectories(folder);
-    protect(folder);
-  }
-
-  /** Closes an existing folder to all other users. */
-  public static void protect(Path folder) throws IOException {
     OwnerOnly.restrict(folder);
   }
 }

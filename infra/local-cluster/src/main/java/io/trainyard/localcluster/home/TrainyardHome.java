@@ -120,8 +120,8 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("cache").resolve("classes");
   }
 
-  /** The unpacked maths library. May be deleted while no local cluster runs. */
-  public Path mathsLibrary() {
+  /** The unpacked native libraries. May be deleted while no local cluster runs. */
+  public Path nativeLibraries() {
     return NativeFolder.insteadOf(folder.resolve("cache").resolve("natives"));
   }
 

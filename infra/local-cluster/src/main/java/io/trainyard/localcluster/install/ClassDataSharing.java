@@ -3,7 +3,6 @@ package io.trainyard.localcluster.install;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -150,7 +149,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
   private static void remove(Path folder, JvmKind kind) throws IOException {
     try (DirectoryStream<Path> older = Files.newDirectoryStream(folder, kind.prefix() + "*.jsa")) {
       for (Path file : older) {
-        FileTree.delete(file);
+        PatientFiles.deleteTree(file);
       }
     }
   }

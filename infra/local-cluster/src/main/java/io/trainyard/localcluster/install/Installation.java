@@ -18,7 +18,7 @@ public sealed interface Installation {
   /** The folder with the class archives of this installation. It may not exist. */
   Optional<Path> archives();
 
-  /** The folder with the unpacked maths library of this installation. It may not exist. */
+  /** The folder with the unpacked native libraries of this installation. It may not exist. */
   Optional<Path> natives();
 
   /** The folder with the jars of a program and its dependencies. */

@@ -9,7 +9,6 @@ import io.trainyard.contract.download.DownloadException;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.data.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -134,7 +133,7 @@ public record JavaDownload(
   /** The runtime gets its name only when it is complete. */
   private void unpack(Path archive) throws IOException, InterruptedException {
     Path unpacked = folder.resolve("unpacking");
-    FileTree.delete(unpacked);
+    PatientFiles.deleteTree(unpacked);
     Files.createDirectory(unpacked);
     try {
       Process tar =
@@ -152,10 +151,10 @@ public record JavaDownload(
         throw new IOException(output.lines().findFirst().orElse("tar failed"));
       }
       Path home = homeIn(unpacked);
-      FileTree.delete(folder.resolve(NAME));
+      PatientFiles.deleteTree(folder.resolve(NAME));
       PatientFiles.move(home, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
     } finally {
-      FileTree.delete(unpacked);
+      PatientFiles.deleteTree(unpacked);
       PatientFiles.delete(archive);
     }
   }

@@ -1,4 +1,4 @@
-/** Finds the programs of this installation: class paths, Java, Redis and the maths library. */
+/** Finds the programs of this installation: class paths, Java, Redis and the native libraries. */
 @NullMarked
 package io.trainyard.localcluster.install;
 

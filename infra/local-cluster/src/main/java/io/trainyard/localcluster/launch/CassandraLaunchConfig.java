@@ -19,15 +19,9 @@ import java.util.stream.Stream;
  * with 400 MB of heap. Do not remove the gossip quarantine delay from the JVM options: without a
  * ring delay it would be zero, and two nodes that start slowly would forget each other for good.
  */
-final class CassandraLaunchConfig {
+record CassandraLaunchConfig(LocalClusterConfig config) {
   /** Bytes, as each node would measure at its start, which takes a second. */
   private static final int MEMTABLE_ROW_OVERHEAD_BYTES = 180;
-
-  private final LocalClusterConfig config;
-
-  CassandraLaunchConfig(LocalClusterConfig config) {
-    this.config = config;
-  }
 
   List<String> command(Service node) throws IOException {
     Path yaml = write(node, "cassandra.yaml", yaml(node));

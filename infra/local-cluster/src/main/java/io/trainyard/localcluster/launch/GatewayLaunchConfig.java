@@ -4,6 +4,7 @@ import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.install.Installation.Program;
 import io.trainyard.localcluster.sharing.GatewayConfig;
 import io.trainyard.localcluster.sharing.GatewayMain;
@@ -19,31 +20,24 @@ import java.util.TreeMap;
  * Writes the configuration files of the two programs that connect computers, and builds their
  * command lines: the gateway of a shared cluster, and the tunnel of a computer that has joined one.
  */
-final class GatewayLaunchConfig {
-  private final LocalClusterConfig config;
-
-  GatewayLaunchConfig(LocalClusterConfig config) {
-    this.config = config;
-  }
+record GatewayLaunchConfig(LocalClusterConfig config) {
 
   List<String> gateway(Service gateway) throws IOException {
-    Path file = config.folder().config(gateway, "config.json");
-    new GatewayConfig(
+    GatewayConfig settings =
+        new GatewayConfig(
             config.endpoints().port(gateway),
             config.folder().kafkaClusterId(),
             config.folder().login().password(),
             config.home().token().secret(),
             services(),
             config.folder().sharedClusterFile().toString(),
-            ClusterCertificate.of(config.folder()).keyStore().toString())
-        .write(file);
-    return command(gateway, GatewayMain.class, file);
+            ClusterCertificate.of(config.folder()).keyStore().toString());
+    return command(gateway, GatewayMain.class, settings);
   }
 
   List<String> tunnel(Service tunnel) throws IOException {
-    Path file = config.folder().config(tunnel, "config.json");
-    new TunnelConfig(config.folder().joinedClusterFile().toString(), services()).write(file);
-    return command(tunnel, TunnelMain.class, file);
+    String joined = config.folder().joinedClusterFile().toString();
+    return command(tunnel, TunnelMain.class, new TunnelConfig(joined, services()));
   }
 
   /** The services that workers on other computers need. */
@@ -60,7 +54,9 @@ final class GatewayLaunchConfig {
   }
 
   /** Without the flag for short compilation, because encryption would be slow. */
-  private List<String> command(Service service, Class<?> main, Path file) throws IOException {
+  private List<String> command(Service service, Class<?> main, Record settings) throws IOException {
+    Path file = config.folder().config(service, "config.json");
+    PrivateFile.writeJson(file, settings);
     return new JavaCommandLine(config.folder().scratch(service), config.folder().logs())
         .add("-Xms16m", "-Xmx256m", "-Xss256k", "-XX:MaxDirectMemorySize=128m")
         .add("-Dlogback.configurationFile=supervisor-logback.xml")

@@ -15,12 +15,7 @@ import java.util.stream.Collectors;
  * Writes the configuration files of a Kafka broker and builds its command line. The broker is also
  * a controller (KRaft).
  */
-final class KafkaLaunchConfig {
-  private final LocalClusterConfig config;
-
-  KafkaLaunchConfig(LocalClusterConfig config) {
-    this.config = config;
-  }
+record KafkaLaunchConfig(LocalClusterConfig config) {
 
   List<String> command(Service broker) throws IOException {
     Path properties = config.folder().config(broker, "server.properties");

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * JVM flags and environment variables for nodes. The maths library starts no threads of its own,
- * because a node divides the work among its threads itself.
+ * JVM flags and environment variables for nodes. The native libraries start no threads of their
+ * own, because a node divides the work among its threads itself.
  *
  * @param cpuFlags the features of the processor, as Linux names them; empty if unknown
  */

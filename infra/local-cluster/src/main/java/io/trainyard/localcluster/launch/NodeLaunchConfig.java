@@ -7,7 +7,7 @@ import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.Installation.Program;
-import io.trainyard.localcluster.install.MathsLibraryFolder;
+import io.trainyard.localcluster.install.NativeLibrariesFolder;
 import io.trainyard.localcluster.sharing.ComputerName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class NodeLaunchConfig {
 
   private JavaCommandLine jvm(Service node) throws IOException {
     Path natives =
-        new MathsLibraryFolder(config.installation(), config.home().mathsLibrary()).folder();
+        new NativeLibrariesFolder(config.installation(), config.home().nativeLibraries()).folder();
     JavaCommandLine line =
         new JavaCommandLine(config.folder().scratch(node), config.folder().logs());
     return node.kind() == ServiceKind.WORKER

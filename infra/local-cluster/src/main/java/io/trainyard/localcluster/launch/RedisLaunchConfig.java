@@ -14,11 +14,8 @@ import java.util.List;
  * Builds the command line of Redis as a pure cache: it writes nothing to disk and evicts the least
  * recently used entries first.
  */
-final class RedisLaunchConfig {
+record RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
   private static final String MAX_MEMORY = "512mb";
-
-  private final LocalClusterConfig config;
-  private final String searchPath;
 
   /**
    * Only what nodes, the readiness check and exporters send. Above all no scripts: most holes of
@@ -28,11 +25,6 @@ final class RedisLaunchConfig {
   private static final String COMMANDS =
       "-@all +hello +auth +ping +get +set +exists +unlink +expire +pexpire +rpush +lpop +blpop"
           + " +info +config|get +client|setname";
-
-  RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
-    this.config = config;
-    this.searchPath = searchPath;
-  }
 
   List<String> command(Service redis) throws IOException {
     List<String> command = new ArrayList<>();

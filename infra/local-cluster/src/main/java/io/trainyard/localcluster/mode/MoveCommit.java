@@ -53,7 +53,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
         () -> {
           if (copy.hasData()) {
             // It has no data, but may have the logs of a failed start.
-            FileTree.delete(home.localClusterFolder(to));
+            PatientFiles.deleteTree(home.localClusterFolder(to));
           }
         },
         () -> renameIfThere(copy.root(), home.localClusterFolder(to)),
@@ -65,7 +65,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
         syncNames,
         () -> PatientFiles.delete(file(home)),
         syncNames,
-        () -> FileTree.delete(trash(home)));
+        () -> PatientFiles.deleteTree(trash(home)));
   }
 
   /** Completes a committed move, and deletes what any other move has left. */
@@ -77,8 +77,8 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
     if (PatientFiles.delete(file(home))) {
       FileTree.syncNames(home.folder());
     }
-    FileTree.delete(LocalClusterFolder.ofMove(home).root());
-    FileTree.delete(trash(home));
+    PatientFiles.deleteTree(LocalClusterFolder.ofMove(home).root());
+    PatientFiles.deleteTree(trash(home));
   }
 
   /**

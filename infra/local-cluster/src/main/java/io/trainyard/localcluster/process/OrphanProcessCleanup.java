@@ -13,14 +13,8 @@ import org.slf4j.LoggerFactory;
  * Terminates the processes that a crashed local cluster left. Never touches a process that it did
  * not start.
  */
-public final class OrphanProcessCleanup {
+public record OrphanProcessCleanup(Duration timeout) {
   private static final Logger LOG = LoggerFactory.getLogger(OrphanProcessCleanup.class);
-
-  private final Duration timeout;
-
-  public OrphanProcessCleanup(Duration timeout) {
-    this.timeout = timeout;
-  }
 
   /**
    * Returns once all these processes have exited.
@@ -41,7 +35,8 @@ public final class OrphanProcessCleanup {
     return living.size();
   }
 
-  private static boolean awaitExits(List<ProcessHandle> processes, Duration limit)
+  /** Whether all of them have exited within the limit. */
+  public static boolean awaitExits(List<ProcessHandle> processes, Duration limit)
       throws InterruptedException {
     CompletableFuture<?>[] exits =
         processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);

@@ -44,7 +44,7 @@ record CassandraReadinessCheck(
     return connection.succeeds(
         (in, out) -> {
           ask(in, out, STARTUP, startup(), AUTHENTICATE);
-          ask(in, out, AUTH_RESPONSE, credentials(), AUTH_SUCCESS);
+          ask(in, out, AUTH_RESPONSE, login.saslPlain(), AUTH_SUCCESS);
           return true;
         },
         (in, out) -> {
@@ -90,25 +90,15 @@ record CassandraReadinessCheck(
     return bytes.toByteArray();
   }
 
-  private byte[] credentials() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    writeText(new DataOutputStream(bytes), "\0" + login.user() + "\0" + login.password());
-    return bytes.toByteArray();
-  }
-
   private static byte[] query(String cql) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    writeText(out, cql);
+    byte[] text = cql.getBytes(UTF_8);
+    out.writeInt(text.length);
+    out.write(text);
     out.writeShort(CONSISTENCY_ONE);
     out.writeByte(0);
     return bytes.toByteArray();
-  }
-
-  private static void writeText(DataOutputStream out, String text) throws IOException {
-    byte[] bytes = text.getBytes(UTF_8);
-    out.writeInt(bytes.length);
-    out.write(bytes);
   }
 
   private static String text(DataInputStream in) throws IOException {

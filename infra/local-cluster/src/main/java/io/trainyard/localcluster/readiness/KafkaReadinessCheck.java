@@ -37,7 +37,7 @@ record KafkaReadinessCheck(
     return connection.succeeds(
         (in, out) ->
             isAccepted(in, out, SASL_HANDSHAKE, SASL_HANDSHAKE_VERSION, mechanism())
-                && isAccepted(in, out, SASL_AUTHENTICATE, 0, credentials()),
+                && isAccepted(in, out, SASL_AUTHENTICATE, 0, login.saslPlain()),
         (in, out) -> {
           send(out, METADATA, METADATA_VERSION, allBrokers());
           return isListed(answer(in));
@@ -69,15 +69,6 @@ record KafkaReadinessCheck(
 
   private static byte[] mechanism() {
     return new byte[] {0, 5, 'P', 'L', 'A', 'I', 'N'};
-  }
-
-  private byte[] credentials() throws IOException {
-    byte[] plain = ("\0" + login.user() + "\0" + login.password()).getBytes(US_ASCII);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream body = new DataOutputStream(bytes);
-    body.writeInt(plain.length);
-    body.write(plain);
-    return bytes.toByteArray();
   }
 
   /** No topics, and all three flags off. */

@@ -113,7 +113,7 @@ final class ClusterMembers {
     if (!Files.exists(file)) {
       throw new GatewayRefusal("The cluster is no longer shared.");
     }
-    PrivateFile.write(file, Json.pretty(next) + "\n");
+    PrivateFile.writeJson(file, next);
     content = next;
   }
 }

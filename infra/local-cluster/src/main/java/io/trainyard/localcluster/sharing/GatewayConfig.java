@@ -1,10 +1,5 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.codec.Json;
-import io.trainyard.localcluster.home.PrivateFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -26,14 +21,6 @@ public record GatewayConfig(
     String keyStore) {
   public GatewayConfig {
     services = Map.copyOf(services);
-  }
-
-  public void write(Path file) throws IOException {
-    PrivateFile.write(file, Json.pretty(this) + "\n");
-  }
-
-  static GatewayConfig read(Path file) throws IOException {
-    return Json.read(Files.readAllBytes(file), GatewayConfig.class);
   }
 
   @Override

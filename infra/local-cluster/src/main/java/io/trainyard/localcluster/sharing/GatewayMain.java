@@ -1,7 +1,8 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.codec.Json;
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ public final class GatewayMain {
   }
 
   private static void run(String[] args) throws IOException, GeneralSecurityException {
-    GatewayConfig config = GatewayConfig.read(Path.of(args[0]));
+    GatewayConfig config = Json.read(Files.readAllBytes(Path.of(args[0])), GatewayConfig.class);
     ComputerConnections connections = new ComputerConnections(System::nanoTime);
     ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor();
     var unused =
@@ -52,10 +53,7 @@ public final class GatewayMain {
   /** Listens on all addresses of the computer, with the certificate of the cluster. */
   static ServerSocket listen(GatewayConfig config) throws IOException, GeneralSecurityException {
     char[] password = config.servicePassword().toCharArray();
-    KeyStore keys = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(Path.of(config.keyStore()))) {
-      keys.load(in, password);
-    }
+    KeyStore keys = KeyStore.getInstance(new File(config.keyStore()), password);
     KeyManagerFactory managers =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     managers.init(keys, password);

@@ -46,7 +46,7 @@ public record JoinedCluster(String host, int port, String fingerprint, Membershi
   }
 
   public void write(Path file) throws IOException {
-    PrivateFile.write(file, Json.pretty(this) + "\n");
+    PrivateFile.writeJson(file, this);
   }
 
   public static JoinedCluster read(Path file) throws IOException {

@@ -17,14 +17,8 @@ import java.util.List;
  * The folder for the cluster of another computer, within the user's Trainyard folder. It has the
  * secrets of that cluster, and shares caches with the user's own one.
  */
-public final class JoinedHome {
+public record JoinedHome(TrainyardHome own) {
   private static final long NEEDED_BYTES = 1L << 30;
-
-  private final TrainyardHome own;
-
-  public JoinedHome(TrainyardHome own) {
-    this.own = own;
-  }
 
   public boolean exists() {
     return folder().isJoined();

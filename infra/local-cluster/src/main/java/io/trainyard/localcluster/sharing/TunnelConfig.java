@@ -1,10 +1,5 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.codec.Json;
-import io.trainyard.localcluster.home.PrivateFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -16,13 +11,5 @@ import java.util.Map;
 public record TunnelConfig(String joinedCluster, Map<String, String> services) {
   public TunnelConfig {
     services = Map.copyOf(services);
-  }
-
-  public void write(Path file) throws IOException {
-    PrivateFile.write(file, Json.pretty(this) + "\n");
-  }
-
-  static TunnelConfig read(Path file) throws IOException {
-    return Json.read(Files.readAllBytes(file), TunnelConfig.class);
   }
 }

@@ -1,7 +1,9 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.windows.WideArguments;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -32,7 +34,7 @@ public final class TunnelMain {
   }
 
   private static void start(String[] args) throws IOException {
-    TunnelConfig config = TunnelConfig.read(Path.of(args[0]));
+    TunnelConfig config = Json.read(Files.readAllBytes(Path.of(args[0])), TunnelConfig.class);
     Tunnel tunnel =
         new Tunnel(
             Path.of(config.joinedCluster()),

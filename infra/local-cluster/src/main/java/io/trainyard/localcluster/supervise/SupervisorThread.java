@@ -2,6 +2,7 @@ package io.trainyard.localcluster.supervise;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
+import io.trainyard.localcluster.process.DaemonThreads;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.ServiceLogFile;
 import io.trainyard.localcluster.process.ServiceProcess;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,7 +43,7 @@ public final class SupervisorThread implements AutoCloseable {
   private final ChildProcessListener processListener;
   private final ScheduledExecutorService thread;
   private final ExecutorService probes;
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletableFuture<Optional<StartFailure>> outcome = new CompletableFuture<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> timers = new CopyOnWriteArrayList<>();
@@ -65,8 +65,8 @@ public final class SupervisorThread implements AutoCloseable {
     this.clock = clock;
     this.processListener = processListener;
     // Each service has one check at a time, so there are at most as many threads as services.
-    this.probes = Executors.newCachedThreadPool(daemon("readiness-check"));
-    this.thread = Executors.newSingleThreadScheduledExecutor(daemon("supervisor"));
+    this.probes = Executors.newCachedThreadPool(DaemonThreads.named("readiness-check"));
+    this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("supervisor"));
     List<SupervisedService> services = new ArrayList<>();
     for (LaunchSpec launchSpec : launchSpecs) {
       services.add(supervised(launchSpec, config));
@@ -156,25 +156,10 @@ public final class SupervisorThread implements AutoCloseable {
   public void close() {
     if (!thread.isShutdown()) {
       thread.execute(supervisor::stop);
-      awaitEnd();
+      // Not interruptible: that would leave processes running. Each of them has a time limit.
+      ended.join();
       thread.shutdown();
       probes.shutdown();
-    }
-  }
-
-  private void awaitEnd() {
-    boolean interrupted = false;
-    while (true) {
-      try {
-        ended.await();
-        break;
-      } catch (InterruptedException e) {
-        // Returning now would leave processes running. Each of them has a time limit.
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -212,7 +197,7 @@ public final class SupervisorThread implements AutoCloseable {
       outcome.complete(now.failure());
     }
     if (supervisor.allEnded() && now.phase() != LocalClusterPhase.READY) {
-      ended.countDown();
+      ended.complete(null);
     }
   }
 
@@ -228,13 +213,5 @@ public final class SupervisorThread implements AutoCloseable {
     for (Path log : supervisor.logs()) {
       new ServiceLogFile(log).truncateIfTooLarge();
     }
-  }
-
-  private static java.util.concurrent.ThreadFactory daemon(String name) {
-    return work -> {
-      Thread thread = new Thread(work, name);
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 }

@@ -16,7 +16,7 @@ import java.util.UUID;
  * less than 260 characters. That of the package has UTF-8 as its code page.
  */
 public final class NativeFolder {
-  /** The maths library needs the rest of the 260. */
+  /** The native libraries need the rest of the 260. */
   private static final int LONGEST = 120;
 
   private NativeFolder() {}

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class LocalClusterFolderTest {
     Files.createSymbolicLink(tree.resolve("link"), outside);
     Files.createSymbolicLink(tree.resolve("folder"), home);
 
-    FileTree.delete(home.resolve("tree"));
+    PatientFiles.deleteTree(home.resolve("tree"));
 
     assertThat(home.resolve("tree")).doesNotExist();
     assertThat(outside).hasContent("stays");

@@ -121,20 +121,22 @@ class CheckStatusesTest {
     String report = "INFO loading\n{\"maths\":{\"blasCore\":\"SkylakeX\",\"simd\":true}}\n";
     String crash = "# A fatal error\n#  SIGILL (0x4) at pc=0x00007f\n";
 
-    assertThat(MathsLibraryCheck.judge(new Outcome(0, report), SOMEWHERE).get(0))
+    assertThat(NativeLibrariesCheck.judge(new Outcome(0, report), SOMEWHERE).get(0))
         .isEqualTo(
             DoctorFinding.ok(
                 "Maths",
                 "The maths library loads with OpenBLAS for SkylakeX, and Java's vectors are fast"));
-    assertThat(MathsLibraryCheck.judge(new Outcome(134, crash), SOMEWHERE).get(0).found())
+    assertThat(NativeLibrariesCheck.judge(new Outcome(134, crash), SOMEWHERE).get(0).found())
         .startsWith("This processor lacks instructions");
     assertThat(
-            MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE)
+            NativeLibrariesCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE)
                 .get(0))
         .isEqualTo(
             DoctorFinding.fails("Maths", "libfoo.so is missing", "rm -r '/home/ada/my folder'"));
     assertThat(
-            MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).get(0).status())
+            NativeLibrariesCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE)
+                .get(0)
+                .status())
         .isEqualTo(CheckStatus.WARNING);
   }
 
@@ -219,7 +221,7 @@ class CheckStatusesTest {
     String report =
         "{'maths':{},'trees':{'reason':'a','remedy':'brew install libomp'},'encoders':{'reason':'b'}}";
 
-    assertThat(MathsLibraryCheck.judge(new Outcome(0, report.replace('\'', '"')), SOMEWHERE))
+    assertThat(NativeLibrariesCheck.judge(new Outcome(0, report.replace('\'', '"')), SOMEWHERE))
         .extracting(DoctorFinding::check, DoctorFinding::status, DoctorFinding::remedy)
         .containsExactly(
             tuple("Maths", CheckStatus.OK, null),

@@ -2,8 +2,8 @@ package io.trainyard.localcluster.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +34,7 @@ class MoveCommitTest extends HomeFixture {
   void aCrashAfterAnyStepLeavesExactlyOneCopy(int done, Topology from, Topology to)
       throws IOException {
     // What a failed first start has left.
-    FileTree.delete(fill(to, "nothing").data());
+    PatientFiles.deleteTree(fill(to, "nothing").data());
     crashAfter(done, from, to);
     Topology expected = done < STEPS_TO_RECORD ? from : to;
     assertThat(mode().topology()).isEqualTo(expected);
@@ -65,7 +65,7 @@ class MoveCommitTest extends HomeFixture {
   @Test
   void keepsTheSourceIfTheCopyIsGone() throws IOException {
     crashAfter(STEPS_TO_RECORD, Topology.standard(), Topology.embedded());
-    FileTree.delete(LocalClusterFolder.ofMove(home()).root());
+    PatientFiles.deleteTree(LocalClusterFolder.ofMove(home()).root());
 
     MoveCommit.recover(home());
 

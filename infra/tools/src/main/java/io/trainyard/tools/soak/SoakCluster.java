@@ -6,12 +6,12 @@ import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.LocalClusterStartup;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -153,7 +153,7 @@ final class SoakCluster implements AutoCloseable {
     int code = new CommandLine(DownCommand.forLocalCluster(console)).execute();
     if (code == CommandLine.ExitCode.OK && !isKept()) {
       try {
-        FileTree.delete(home.folder());
+        PatientFiles.deleteTree(home.folder());
       } catch (IOException e) {
         console.print(home.folder() + " could not be deleted: " + e.getMessage());
       }

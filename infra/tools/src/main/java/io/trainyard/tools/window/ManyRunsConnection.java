@@ -39,7 +39,7 @@ final class ManyRunsConnection implements ClusterConnection {
     }
     snapshot =
         new ReadOnlyObjectWrapper<>(
-            new ClusterSnapshot(null, null, runs, DatasetNames.NONE, BEGAN));
+            new ClusterSnapshot(null, null, runs, List.of(), DatasetNames.NONE, BEGAN));
   }
 
   /** Publishes changes of the newest runs, as happens every second. */
@@ -49,7 +49,8 @@ final class ManyRunsConnection implements ClusterConnection {
       runs.set(i, run(runs.size() - i, second));
     }
     snapshot.set(
-        new ClusterSnapshot(null, null, runs, DatasetNames.NONE, BEGAN.plusSeconds(second)));
+        new ClusterSnapshot(
+            null, null, runs, List.of(), DatasetNames.NONE, BEGAN.plusSeconds(second)));
   }
 
   private static RunView run(int number, int second) {

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets.preview;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import java.util.Optional;
@@ -10,8 +11,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +40,14 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     use.getItems().setAll(ColumnRole.values());
     use.setConverter(new ChoiceNames<>(texts::use));
     use.setOnAction(event -> chosen());
-    setWidth(name, NAME_WIDTH);
+    Nodes.fixWidth(name, NAME_WIDTH);
     use.setMinWidth(USE_WIDTH);
     use.setMaxWidth(USE_WIDTH);
-    HBox.setHgrow(values, Priority.ALWAYS);
+    Nodes.fillWidth(values);
     values.setMinWidth(0);
-    values.setMaxWidth(Double.MAX_VALUE);
-    setWidth(gaps, GAPS_WIDTH);
+    Nodes.fixWidth(gaps, GAPS_WIDTH);
     gaps.setAlignment(Pos.CENTER_RIGHT);
-    note.managedProperty().bind(note.visibleProperty());
+    Nodes.collapseIfHidden(note);
     note.setWrapText(true);
     // A cell asks for the height of its content without saying how wide it may be.
     note.prefWidthProperty().bind(widthProperty().subtract(PADDING));
@@ -59,12 +57,6 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     lines.setMinWidth(0);
     lines.setPrefWidth(0);
     getStyleClass().add("column-row");
-  }
-
-  static void setWidth(Label label, double width) {
-    label.setMinWidth(width);
-    label.setPrefWidth(width);
-    label.setMaxWidth(width);
   }
 
   /** Also called when this cell shows another column, which changes nothing. */
@@ -94,10 +86,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     String reason = texts.reason(column);
     note.setText(error.map(ControlError::text).orElse(reason));
     note.setVisible(!note.getText().isEmpty());
-    note.getStyleClass().remove("wrong");
-    if (error.isPresent()) {
-      note.getStyleClass().add("wrong");
-    }
+    Nodes.mark(note, "wrong", error.isPresent());
     setGraphic(lines);
   }
 }

@@ -1,16 +1,14 @@
 package io.trainyard.desktop.page.datasets.preview;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.Locale;
 import java.util.Objects;
 
 /** Texts about the columns of an uploaded table. Thread-safe. */
 record ColumnTexts(Translations texts) {
 
   String use(ColumnRole use) {
-    return texts.get("datasets.use." + use.name().toLowerCase(Locale.ROOT));
+    return texts.of("datasets.use.", use);
   }
 
   /** The range of numbers and dates, or the most frequent words. */
@@ -29,7 +27,7 @@ record ColumnTexts(Translations texts) {
   /** Why the column is left out; empty if it is not. */
   String reason(ColumnPreview column) {
     String reason = column.reason();
-    return reason == null ? "" : new ImportNoteTexts(texts).of(reason);
+    return reason == null ? "" : texts.importNotes().of(reason);
   }
 
   String gaps(ColumnPreview column) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.Translations;
@@ -19,7 +20,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The columns of an uploaded table. The user can change what becomes of each. */
-final class ColumnsCard {
+final class ColumnsCard extends TitledCard {
   private static final double ROW_HEIGHT = 37;
   private static final double REASON_HEIGHT = 20;
   private static final double MAX_HEIGHT = 480;
@@ -27,9 +28,9 @@ final class ColumnsCard {
   private final UploadPreviewViewModel viewModel;
   private final Translations texts;
   private final ListView<ColumnPreview> list = new ListView<>();
-  private final TitledCard card;
 
   ColumnsCard(UploadPreviewViewModel viewModel, Translations texts) {
+    super(texts.get("datasets.columns"));
     this.viewModel = viewModel;
     this.texts = texts;
     ColumnTexts columnTexts = new ColumnTexts(texts);
@@ -38,23 +39,23 @@ final class ColumnsCard {
     list.setId("columns");
     list.getStyleClass().add("column-list");
     VBox.setVgrow(list, Priority.ALWAYS);
-    card = new TitledCard(texts.get("datasets.columns"), headings(), list);
-    card.getStyleClass().add("columns-card");
-    card.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
-    VBox.setVgrow(card, Priority.ALWAYS);
+    getChildren().addAll(headings(), list);
+    getStyleClass().add("columns-card");
+    addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
+    VBox.setVgrow(this, Priority.ALWAYS);
     viewModel.error().addListener((o, before, now) -> list.refresh());
-    card.setMinHeight(VBox.USE_PREF_SIZE);
+    setMinHeight(VBox.USE_PREF_SIZE);
     viewModel.busy().addListener((o, before, now) -> showNote());
   }
 
   private Node headings() {
     Label name = LabelFactory.caption(texts.get("datasets.heading.column"));
-    ColumnRow.setWidth(name, ColumnRow.NAME_WIDTH);
+    Nodes.fixWidth(name, ColumnRow.NAME_WIDTH);
     Label use = LabelFactory.caption(texts.get("datasets.heading.use"));
-    ColumnRow.setWidth(use, ColumnRow.USE_WIDTH);
+    Nodes.fixWidth(use, ColumnRow.USE_WIDTH);
     Label values = LabelFactory.caption(texts.get("datasets.heading.values"));
     Label gaps = LabelFactory.caption(texts.get("datasets.heading.gaps"));
-    ColumnRow.setWidth(gaps, ColumnRow.GAPS_WIDTH);
+    Nodes.fixWidth(gaps, ColumnRow.GAPS_WIDTH);
     gaps.setAlignment(Pos.CENTER_RIGHT);
     HBox line = LabelFactory.line(10, name, use, values, LabelFactory.spacer(), gaps);
     line.getStyleClass().add("column-headings");
@@ -66,10 +67,6 @@ final class ColumnsCard {
       viewModel.undo();
       event.consume();
     }
-  }
-
-  Node node() {
-    return card;
   }
 
   void show(StagedUpload upload) {
@@ -90,7 +87,7 @@ final class ColumnsCard {
             .filter(column -> column.use() != ColumnUse.LEFT_OUT)
             .filter(column -> column.use() != ColumnUse.CLASS)
             .count();
-    card.note()
+    note()
         .setText(
             viewModel.busy().get()
                 ? texts.get("datasets.reading.now")

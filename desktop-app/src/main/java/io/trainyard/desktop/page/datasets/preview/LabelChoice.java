@@ -14,7 +14,7 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.Node;
+import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Which column of an uploaded table is predicted, and whether as classes, as a number, as tags or
  * for the next steps.
  */
-final class LabelChoice {
+final class LabelChoice extends HBox {
   private static final double COLUMN_WIDTH = 220;
   private static final int STEPS_DIGITS = 4;
 
@@ -35,13 +35,13 @@ final class LabelChoice {
   private final ComboBox<Answer> kind = new ComboBox<>();
   private final TextField steps = new TextField();
   private final HBox stepsLine;
-  private final HBox node;
   private boolean showing;
 
   /** An entry of the second box. Without a kind, it is the forecast. */
   private record Answer(@Nullable LabelKind kind, String text) {}
 
   LabelChoice(UploadPreviewViewModel viewModel, Translations texts) {
+    super(8);
     this.viewModel = viewModel;
     this.texts = texts;
     column.setId("label-column");
@@ -54,8 +54,9 @@ final class LabelChoice {
     kind.setMinWidth(ComboBox.USE_PREF_SIZE);
     kind.valueProperty().addListener((o, before, now) -> chosen());
     stepsLine = stepsLine();
-    node = LabelFactory.line(8, column, kind, stepsLine);
-    node.managedProperty().bind(node.visibleProperty());
+    setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(column, kind, stepsLine);
+    managedProperty().bind(visibleProperty());
     // A refused choice gives way to what the preview has.
     viewModel.busy().addListener((o, before, now) -> showUnlessBusy());
     viewModel.upload().addListener((o, before, now) -> show());
@@ -72,10 +73,6 @@ final class LabelChoice {
     HBox line = LabelFactory.line(8, name, steps);
     line.managedProperty().bind(line.visibleProperty());
     return line;
-  }
-
-  Node node() {
-    return node;
   }
 
   private @Nullable UploadPreview preview() {
@@ -95,7 +92,7 @@ final class LabelChoice {
     }
     showing = true;
     List<String> names = preview.tableColumns().stream().map(ColumnPreview::name).toList();
-    node.setVisible(!names.isEmpty());
+    setVisible(!names.isEmpty());
     if (!column.getItems().equals(names)) {
       column.getItems().setAll(names);
     }

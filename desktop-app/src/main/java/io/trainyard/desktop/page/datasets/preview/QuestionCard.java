@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.datasets.DatasetTexts;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2MZ;
 
@@ -33,19 +32,16 @@ final class QuestionCard extends VBox {
     this.datasetTexts = datasetTexts;
     this.texts = datasetTexts.texts();
     warnings = new UploadWarnings(viewModel, texts);
-    answer.managedProperty().bind(answer.visibleProperty());
-    faults.managedProperty().bind(faults.visibleProperty());
+    Nodes.collapseIfHidden(answer, faults);
     Label question = LabelFactory.wrapped(texts.get("datasets.classTitle"), "big-title");
-    question.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(question, Priority.ALWAYS);
+    Nodes.fillWidth(question);
     Button undo = Buttons.of(Material2MZ.UNDO, texts.get("datasets.undo"), viewModel::undo);
     undo.getStyleClass().addAll("small", "quiet");
-    undo.visibleProperty().bind(viewModel.undoable());
-    undo.managedProperty().bind(undo.visibleProperty());
+    Nodes.showWhile(undo, viewModel.undoable());
     getChildren()
         .addAll(
             LabelFactory.line(8, question, undo),
-            new LabelChoice(viewModel, texts).node(),
+            new LabelChoice(viewModel, texts),
             answer,
             warnings,
             faults);

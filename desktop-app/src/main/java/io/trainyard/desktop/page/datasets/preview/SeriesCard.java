@@ -12,6 +12,7 @@ import io.trainyard.contract.internal.text.ReadingSentence;
 import io.trainyard.desktop.chart.ForecastPlot;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
@@ -31,8 +32,6 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +66,7 @@ final class SeriesCard extends VBox {
     name.setLabelFor(sample);
     name.setMinWidth(USE_PREF_SIZE);
     name.visibleProperty().bind(sample.visibleProperty());
-    sentence.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(sentence, Priority.ALWAYS);
+    Nodes.fillWidth(sentence);
     getChildren()
         .addAll(
             LabelFactory.line(8, sentence, name, sample),
@@ -76,8 +74,7 @@ final class SeriesCard extends VBox {
             choices,
             keepPartial,
             refusal);
-    Stream.of(this, name, sample, keepPartial, refusal)
-        .forEach(node -> node.managedProperty().bind(node.visibleProperty()));
+    Nodes.collapseIfHidden(this, name, sample, keepPartial, refusal);
     getStyleClass().add("card");
     setMinHeight(USE_PREF_SIZE);
     viewModel.upload().addListener((o, before, now) -> show());

@@ -12,13 +12,12 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** What was understood of an upload: what to predict, its items, its columns and its name. */
-public final class UploadPreviewView {
+public final class UploadPreviewView extends VBox {
   private final DatasetTexts datasetTexts;
   private final QuestionCard question;
   private final ItemsCards items;
   private final ColumnsCard columns;
   private final UploadSaveCard save;
-  private final VBox node;
 
   /**
    * Creates the view.
@@ -30,20 +29,17 @@ public final class UploadPreviewView {
       DatasetTexts datasetTexts,
       ActiveTheme theme,
       Runnable discard) {
+    super(16);
     this.datasetTexts = datasetTexts;
     question = new QuestionCard(viewModel, datasetTexts);
     items = new ItemsCards(datasetTexts.texts());
     columns = new ColumnsCard(viewModel, datasetTexts.texts());
-    columns.node().managedProperty().bind(columns.node().visibleProperty());
+    columns.managedProperty().bind(columns.visibleProperty());
     save = new UploadSaveCard(viewModel, datasetTexts, discard);
     Node series = new SeriesCard(viewModel, datasetTexts.texts(), theme);
-    node = new VBox(16, question, series, items, columns.node(), save.node());
+    getChildren().addAll(question, series, items, columns, save);
     viewModel.upload().addListener((o, before, now) -> now.ifPresent(this::show));
     viewModel.upload().get().ifPresent(this::show);
-  }
-
-  public Node node() {
-    return node;
   }
 
   private void show(StagedUpload upload) {
@@ -62,7 +58,7 @@ public final class UploadPreviewView {
         label,
         preview.numberLabel() == null ? preview.balance() : List.of(),
         preview.tagLabel() != null);
-    columns.node().setVisible(!preview.tableColumns().isEmpty());
+    columns.setVisible(!preview.tableColumns().isEmpty());
     columns.show(upload);
     save.show(upload);
   }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets.preview;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.datasets.DatasetTexts;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
@@ -10,7 +11,6 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.Control;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -21,11 +21,10 @@ import javafx.scene.layout.VBox;
 /**
  * The name of an upload, the notes about it, and the buttons to save it for later or discard it.
  */
-final class UploadSaveCard {
+final class UploadSaveCard extends TitledCard {
   private final DatasetTexts datasetTexts;
   private final TextField name = new TextField();
   private final Label notes = LabelFactory.wrapped("", "muted");
-  private final TitledCard card;
 
   /**
    * Creates the card.
@@ -33,6 +32,7 @@ final class UploadSaveCard {
    * @param discard discards the upload
    */
   UploadSaveCard(UploadPreviewViewModel viewModel, DatasetTexts datasetTexts, Runnable discard) {
+    super(datasetTexts.texts().get("training.dataset"));
     this.datasetTexts = datasetTexts;
     Translations texts = datasetTexts.texts();
     Button save = Buttons.of(texts.get("datasets.saveOnly"), viewModel::save);
@@ -45,19 +45,15 @@ final class UploadSaveCard {
     HBox.setHgrow(name, Priority.ALWAYS);
     HBox first =
         LabelFactory.line(8, name, save, Buttons.of(texts.get("datasets.discardIt"), discard));
-    card = new TitledCard(texts.get("training.dataset"), first, notes);
-    card.setMinHeight(VBox.USE_PREF_SIZE);
+    getChildren().addAll(first, notes);
+    setMinHeight(VBox.USE_PREF_SIZE);
     viewModel.error().addListener((o, before, now) -> markName(now));
   }
 
-  Node node() {
-    return card;
-  }
-
   private void markName(Optional<ControlError> error) {
-    name.getStyleClass().remove("wrong");
-    if (error.filter(known -> known.control() == Control.NAME).isPresent()) {
-      name.getStyleClass().add("wrong");
+    boolean wrong = error.filter(known -> known.control() == Control.NAME).isPresent();
+    Nodes.mark(name, "wrong", wrong);
+    if (wrong) {
       name.requestFocus();
       name.selectAll();
     }

@@ -7,10 +7,10 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.EstimateTexts;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +23,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The warnings of an upload: first those to decide on, each with the button that mends it. */
@@ -42,7 +41,7 @@ final class UploadWarnings extends VBox {
     this.viewModel = viewModel;
     this.texts = texts;
     setId("upload-warnings");
-    managedProperty().bind(visibleProperty());
+    Nodes.collapseIfHidden(this);
   }
 
   /** The others only say how the files were read. */
@@ -62,9 +61,7 @@ final class UploadWarnings extends VBox {
     preview.warnings().stream()
         .filter(one -> !isImportant(one, preview))
         .forEach(
-            one ->
-                getChildren()
-                    .add(LabelFactory.wrapped(new ImportNoteTexts(texts).of(one), "caption")));
+            one -> getChildren().add(LabelFactory.wrapped(texts.importNotes().of(one), "caption")));
     if (!rivals.isEmpty()) {
       getChildren().add(0, futureOrRows(preview));
     }
@@ -127,9 +124,8 @@ final class UploadWarnings extends VBox {
   }
 
   private Node line(String sentence, UploadPreview preview) {
-    Label text = LabelFactory.wrapped(new ImportNoteTexts(texts).of(sentence), "note-text");
-    text.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(text, Priority.ALWAYS);
+    Label text = LabelFactory.wrapped(texts.importNotes().of(sentence), "note-text");
+    Nodes.fillWidth(text);
     HBox line = LabelFactory.line(12, text);
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
@@ -142,8 +138,7 @@ final class UploadWarnings extends VBox {
     String next =
         ForecastChoice.offered(preview).map(new EstimateTexts(texts).verdict()::next).orElse("");
     String title = texts.find(remedy.key(), next).orElseGet(() -> texts.get("datasets.remedy"));
-    Button button = Buttons.of(title, () -> apply(remedy, preview));
-    button.getStyleClass().add("small");
+    Button button = Buttons.small(title, () -> apply(remedy, preview));
     if (!remedy.mends()) {
       button.getStyleClass().add("quiet");
     }

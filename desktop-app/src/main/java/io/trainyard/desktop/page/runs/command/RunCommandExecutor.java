@@ -50,16 +50,16 @@ public final class RunCommandExecutor {
     switch (command) {
       case OPEN -> context.navigation().openRun(first.runId());
       case CLONE -> context.navigation().cloneWithEdits(first);
-      case PAUSE -> callForEach(command, runs, (client, id) -> client.pause(id));
-      case RESUME -> callForEach(command, runs, (client, id) -> client.resume(id));
-      case RETRY -> callForEach(command, runs, (client, id) -> client.retry(id));
+      case PAUSE -> callForEach(command, runs, RunsClient::pause);
+      case RESUME -> callForEach(command, runs, RunsClient::resume);
+      case RETRY -> callForEach(command, runs, RunsClient::retry);
       case CANCEL ->
           dialogs.confirm(
               over,
               texts.get("runs.confirm.cancel", runs.size(), RunTexts.name(first)),
               texts.get("runs.confirm.cancelText"),
               texts.get(command.key()),
-              () -> callForEach(command, runs, (client, id) -> client.cancel(id)));
+              () -> callForEach(command, runs, RunsClient::cancel));
       case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);
       case STEER -> dialogs.steer(over, first, request -> steer(first, request));
       case CONTINUE -> dialogs.continueRun(over, first, request -> proceed(runs, request));
@@ -100,7 +100,7 @@ public final class RunCommandExecutor {
     AtomicInteger done = new AtomicInteger();
     BlockingWork<List<RunView>> work =
         progress -> {
-          RunsClient client = context.connection().client().runs();
+          RunsClient client = context.client().runs();
           List<RunView> answers = new ArrayList<>();
           for (RunView run : runs) {
             progress.report((double) answers.size() / runs.size(), RunTexts.name(run));
@@ -113,7 +113,7 @@ public final class RunCommandExecutor {
         .start(
             BackgroundTask.of(texts.get(command.key()), work)
                 .onSuccess(
-                    (List<RunView> answers) -> {
+                    answers -> {
                       answers.forEach(context.connection()::updateRun);
                       if (answers.size() == 1
                           && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
@@ -169,7 +169,7 @@ public final class RunCommandExecutor {
     context.run(
         texts.get(RunCommand.REMOVE.key()),
         progress -> {
-          entries.forEach(entry -> remove(context.connection().client(), entry));
+          entries.forEach(entry -> remove(context.client(), entry));
           return entries.size();
         },
         count -> context.connection().refresh());

@@ -34,14 +34,8 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Non-blocking dialogs for commands on runs. Use it on the JavaFX thread. */
-final class RunDialogs {
+record RunDialogs(Translations texts) {
   private static final double WIDTH = 400;
-
-  private final Translations texts;
-
-  RunDialogs(Translations texts) {
-    this.texts = texts;
-  }
 
   void confirm(@Nullable Window over, String title, String text, String yes, Runnable action) {
     // The ellipsis of the menu item announced this question.

@@ -7,7 +7,6 @@ import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.TaskProgressReporter;
-import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,17 +15,10 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Exports runs to a file and imports them from one. Use it on the JavaFX thread. */
-final class RunImportExport {
-  private final PageContext context;
-  private final Translations texts;
-
-  RunImportExport(PageContext context) {
-    this.context = context;
-    this.texts = context.texts();
-  }
+record RunImportExport(PageContext context) {
 
   void export(List<RunView> runs, boolean withDatasets, @Nullable Window over) {
-    String title = texts.get(RunCommand.EXPORT.key());
+    String title = context.texts().get(RunCommand.EXPORT.key());
     FileChooser chooser = chooser(title);
     chooser.setInitialFileName("trainyard-export.zip");
     File file = FileChoosers.save(chooser, over);
@@ -40,7 +32,6 @@ final class RunImportExport {
         title,
         progress ->
             context
-                .connection()
                 .client()
                 .transfers()
                 .export(
@@ -49,11 +40,11 @@ final class RunImportExport {
                     (bytes, total) -> progress.report(TaskProgressReporter.UNKNOWN, "")),
         index ->
             context.succeeded(
-                texts.get("runs.exported", index.runs().size()), destination.toString()));
+                context.texts().get("runs.exported", index.runs().size()), destination.toString()));
   }
 
   void importRuns(@Nullable Window over) {
-    String title = texts.get("runs.import");
+    String title = context.texts().get("runs.import");
     File file = FileChoosers.open(chooser(title), over);
     if (file == null) {
       return;
@@ -65,7 +56,7 @@ final class RunImportExport {
               (bytes, total) ->
                   progress.report(
                       total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
-          return context.connection().client().transfers().take(file.toPath(), sent);
+          return context.client().transfers().take(file.toPath(), sent);
         },
         this::showImported);
   }
@@ -73,8 +64,8 @@ final class RunImportExport {
   private void showImported(ImportAnswer answer) {
     boolean present = answer.status().equals(ImportAnswer.PRESENT);
     context.succeeded(
-        texts.get(present ? "runs.importedBefore" : "runs.imported"),
-        texts.get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
+        context.texts().get(present ? "runs.importedBefore" : "runs.imported"),
+        context.texts().get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
     context.connection().refresh();
   }
 

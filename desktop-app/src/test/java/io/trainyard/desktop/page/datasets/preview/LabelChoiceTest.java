@@ -78,7 +78,7 @@ class LabelChoiceTest {
         WindowThread.get(
             () -> {
               viewModel.show(api.staged);
-              Node node = new LabelChoice(viewModel, ENGLISH).node();
+              Node node = new LabelChoice(viewModel, ENGLISH);
               ComboBox<?> kind = (ComboBox<?>) node.lookup("#label-kind");
               String forecast = String.valueOf(kind.getItems().get(3));
               kind.getSelectionModel().select(3);
@@ -108,7 +108,7 @@ class LabelChoiceTest {
         () -> {
           viewModel.show(api.staged);
           ComboBox<?> kind =
-              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).node().lookup("#label-kind");
+              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-kind");
           kind.getSelectionModel().select(2);
           tasks.doAll();
           String note = ImportNote.LOOKS_LIKE_TAGS.sentence("survived", "a|b");
@@ -130,7 +130,7 @@ class LabelChoiceTest {
         () -> {
           viewModel.show(api.staged);
           ComboBox<?> column =
-              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).node().lookup("#label-column");
+              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-column");
           column
               .getSelectionModel()
               .select(column.getItems().stream().map(String::valueOf).toList().indexOf(name));

@@ -2,9 +2,9 @@ package io.trainyard.localcluster.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
-import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
+import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
 import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,19 +16,13 @@ import java.util.List;
  * Checks that the native libraries load and that the processor supports their instructions. A
  * separate process loads them, because an unsupported instruction ends the process.
  */
-final class MathsLibraryCheck {
+record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
   static final String NAME = DoctorFinding.MATHS;
   private static final String TREES = "Trees";
   private static final String ENCODERS = "Encoders";
 
   private static final int ABORTED = 128 + 6;
   private static final int ILLEGAL_INSTRUCTION = 128 + 4;
-
-  private final MathsCheckLaunchConfig launch;
-
-  MathsLibraryCheck(MathsCheckLaunchConfig launch) {
-    this.launch = launch;
-  }
 
   List<DoctorFinding> examine() throws IOException {
     Path scratch =
@@ -38,7 +32,7 @@ final class MathsLibraryCheck {
       return judge(
           new TrialProcess(command, launch.folder(), launch.environment()).run(), launch.natives());
     } finally {
-      FileTree.delete(scratch);
+      PatientFiles.deleteTree(scratch);
     }
   }
 

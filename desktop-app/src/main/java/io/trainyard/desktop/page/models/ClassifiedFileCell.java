@@ -5,6 +5,7 @@ import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
@@ -22,12 +23,11 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
-import javafx.scene.text.Text;
 import org.controlsfx.control.GridCell;
 import org.jspecify.annotations.Nullable;
 
 /** A thumbnail, and beside it the answer, the next class or a warning, and the file name. */
-final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
+final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
   static final double HEIGHT = 90;
   static final double PICTURE_SIZE = 76;
 
@@ -58,10 +58,10 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
    * @param thumbnails loads thumbnails in the background
    * @param open opens the picture that the user selects
    */
-  ClassifiedPictureCell(
+  ClassifiedFileCell(
       Function<Path, ObservableValue<Image>> thumbnails,
       Translations texts,
-      Consumer<ClassifiedPicture> open) {
+      Consumer<ClassifiedFile> open) {
     this.thumbnails = thumbnails;
     this.texts = texts;
 
@@ -90,7 +90,7 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
   }
 
   @Override
-  protected void updateItem(@Nullable ClassifiedPicture item, boolean empty) {
+  protected void updateItem(@Nullable ClassifiedFile item, boolean empty) {
     super.updateItem(item, empty);
     if (item == null || empty) {
       setGraphic(null);
@@ -103,16 +103,13 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     best.setText(answer(item, texts));
     next.setText(second(item, texts));
     file.setText(fileName);
-    next.getStyleClass().remove("warning-text");
-    if (item.isUnfamiliar() || item.error() != null) {
-      next.getStyleClass().add("warning-text");
-    }
+    Nodes.mark(next, "warning-text", item.isUnfamiliar() || item.error() != null);
     box.setAccessibleText(fileName + ": " + best.getText() + ", " + next.getText());
     setGraphic(box);
   }
 
   /** The width in which the captions of all these pictures fit. */
-  static double widthFor(List<ClassifiedPicture> pictures, Translations texts) {
+  static double widthFor(List<ClassifiedFile> pictures, Translations texts) {
     Font font = Font.font("Inter SemiBold", 12);
     double widest =
         pictures.stream()
@@ -120,14 +117,14 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
             .flatMap(one -> captions(one, texts))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .limit(LONGEST)
-            .mapToDouble(caption -> width(caption, font))
+            .mapToDouble(caption -> LabelFactory.width(caption, font))
             .max()
             .orElse(0);
     return PICTURE_SIZE + AROUND_PICTURE + Math.min(MAX_CAPTION_WIDTH, widest);
   }
 
   /** An error is a sentence, which may take several lines. */
-  private static Stream<String> captions(ClassifiedPicture one, Translations texts) {
+  private static Stream<String> captions(ClassifiedFile one, Translations texts) {
     String second = second(one, texts);
     return Stream.of(
         answer(one, texts),
@@ -135,20 +132,14 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
         String.valueOf(one.file().getFileName()));
   }
 
-  private static double width(String caption, Font font) {
-    Text text = new Text(caption);
-    text.setFont(font);
-    return text.getLayoutBounds().getWidth();
-  }
-
-  private static String answer(ClassifiedPicture item, Translations texts) {
+  private static String answer(ClassifiedFile item, Translations texts) {
     PredictedNumber number = item.number();
     if (item.error() != null) {
       return texts.get("models.noAnswer");
     }
     PredictedTags tags = item.tags();
     if (tags != null) {
-      return ClassifiedPicture.text(tags, texts);
+      return ClassifiedFile.text(tags, texts);
     }
     return number == null
         ? text(item.classes().get(0), texts)
@@ -156,7 +147,7 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
   }
 
   /** What is wrong, the range of a number, or the next class or tag. */
-  private static String second(ClassifiedPicture item, Translations texts) {
+  private static String second(ClassifiedFile item, Translations texts) {
     PredictedNumber number = item.number();
     LocalFormats formats = texts.formats();
     if (item.error() != null) {

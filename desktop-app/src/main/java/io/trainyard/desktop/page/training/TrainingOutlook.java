@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataset the selected dataset; null if it is not stored yet
  */
-record TrainingForecast(
+record TrainingOutlook(
     Translations texts,
     NewTrainingViewModel form,
     ClusterSnapshot snapshot,

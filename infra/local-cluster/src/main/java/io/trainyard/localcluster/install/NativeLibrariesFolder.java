@@ -2,7 +2,6 @@ package io.trainyard.localcluster.install;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The folder with the unpacked native code of the maths library. Unpacking takes two seconds of
- * processor time and 470 MB. The library itself checks the folder and unpacks missing files.
+ * The folder with the unpacked native libraries. Unpacking takes two seconds of processor time and
+ * 470 MB. The library itself checks the folder and unpacks missing files.
  *
  * @param installation its folder is preferred
  * @param userFolder the user's folder, if the installation has none that fits
  */
-public record MathsLibraryFolder(Installation installation, Path userFolder) {
+public record NativeLibrariesFolder(Installation installation, Path userFolder) {
 
   /** Skips a folder that is not writable, because the library would ignore it without a message. */
   public Path folder() {
@@ -31,7 +30,7 @@ public record MathsLibraryFolder(Installation installation, Path userFolder) {
   public static boolean isPackagedIn(Installation installation) {
     return installation
         .natives()
-        .filter(new MathsLibraryFolder(installation, Path.of(""))::fits)
+        .filter(new NativeLibrariesFolder(installation, Path.of(""))::fits)
         .isPresent();
   }
 
@@ -43,7 +42,7 @@ public record MathsLibraryFolder(Installation installation, Path userFolder) {
       throws IOException {
     Path folder = installation.natives().orElseThrow();
     if (Files.isDirectory(unpacked) && !isPackagedIn(installation)) {
-      FileTree.delete(folder);
+      PatientFiles.deleteTree(folder);
       PatientFiles.move(unpacked, folder);
     }
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class SearchForecastTest {
+class SearchOutlookTest {
   private final Translations texts = new Translations(Language.ENGLISH);
   private Optional<Duration> expected = Optional.empty();
   private final RunView threeMinutes =
@@ -68,11 +68,11 @@ class SearchForecastTest {
     WorkerView worker = new WorkerView("UP", "w", "a", "cpu", 1, 1, List.of(), null, null);
     Health health = new Health(Health.State.UP, "master", "master", "1", 1, List.of());
     ClusterView view = new ClusterView("UP", "1", health, List.of(worker, worker), List.of(), 0, 0);
-    return new SearchForecast(
+    return new SearchOutlook(
             texts,
             search,
             new ClusterSnapshot(
-                view, null, List.of(threeMinutes), DatasetNames.NONE, Instant.EPOCH),
+                view, null, List.of(threeMinutes), List.of(), DatasetNames.NONE, Instant.EPOCH),
             expected)
         .text();
   }

@@ -14,32 +14,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image file and the answer of a model.
+ * A picture, a sound or a text, and the answer of a model.
  *
  * @param classes the most probable classes first; empty if the file could not be classified
  * @param error why it could not be classified; null if it was
  * @param number the answer of a model that predicts a number
- * @param unfamiliar whether the picture is unlike the training data; null if the model cannot tell
+ * @param unfamiliar whether the item is unlike the training data; null if the model cannot tell
  * @param tags the answer of a model that predicts tags
  */
-record ClassifiedPicture(
+record ClassifiedFile(
     Path file,
     List<ClassProbability> classes,
     @Nullable String error,
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
     @Nullable PredictedTags tags) {
-  /** The unfamiliar and the least certain first, and those that could not be classified last. */
-  static final Comparator<ClassifiedPicture> LEAST_CERTAIN_FIRST =
-      Comparator.comparingDouble(ClassifiedPicture::certainty)
-          .thenComparing(ClassifiedPicture::file);
+  /** More than any probability, so that each unfamiliar item comes before the familiar ones. */
+  private static final int UNFAMILIAR_PENALTY = 2;
 
-  ClassifiedPicture {
+  /** The unfamiliar and the least certain first, and those that could not be classified last. */
+  static final Comparator<ClassifiedFile> LEAST_CERTAIN_FIRST =
+      Comparator.comparingDouble(ClassifiedFile::certainty).thenComparing(ClassifiedFile::file);
+
+  ClassifiedFile {
     classes = List.copyOf(classes);
   }
 
-  static ClassifiedPicture of(Path file, ItemPrediction prediction) {
-    return new ClassifiedPicture(
+  static ClassifiedFile of(Path file, ItemPrediction prediction) {
+    return new ClassifiedFile(
         file,
         prediction.classes(),
         prediction.error(),
@@ -48,8 +50,8 @@ record ClassifiedPicture(
         prediction.tags());
   }
 
-  static ClassifiedPicture unanswered(Path file, String error) {
-    return new ClassifiedPicture(file, List.of(), error, null, null, null);
+  static ClassifiedFile unanswered(Path file, String error) {
+    return of(file, new ItemPrediction(file.toString(), List.of(), null, error));
   }
 
   static String text(PredictedTags tags, Translations texts) {
@@ -63,7 +65,7 @@ record ClassifiedPicture(
       return Double.MAX_VALUE;
     }
     double best = classes.isEmpty() ? 1 : classes.get(0).probability();
-    return (tags == null ? best : tags.probability()) - (isUnfamiliar() ? 2 : 0);
+    return (tags == null ? best : tags.probability()) - (isUnfamiliar() ? UNFAMILIAR_PENALTY : 0);
   }
 
   boolean isUnfamiliar() {

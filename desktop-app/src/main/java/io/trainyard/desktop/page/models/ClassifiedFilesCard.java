@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
@@ -27,17 +28,16 @@ import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The answers of a model for many pictures, the least certain first, with a filter by class. */
-final class ClassifiedPicturesCard {
+final class ClassifiedFilesCard extends TitledCard {
   private static final double GAP = 2;
   private static final double SCROLL_BAR_WIDTH = 20;
 
-  private final ClassifiedPicturesViewModel viewModel;
+  private final ClassifiedFilesViewModel viewModel;
   private final Translations texts;
-  private final FilteredList<ClassifiedPicture> shown;
+  private final FilteredList<ClassifiedFile> shown;
   private final ComboBox<String> filter = new PrefixSelectionComboBox<>();
   private final Label summary = LabelFactory.wrapped("", "muted");
-  private final TitledCard card;
-  private final GridView<ClassifiedPicture> grid;
+  private final GridView<ClassifiedFile> grid;
   private boolean ofPictures;
   private boolean ofTags;
 
@@ -47,23 +47,24 @@ final class ClassifiedPicturesCard {
    * @param open opens a picture
    * @param close closes this card
    */
-  ClassifiedPicturesCard(
-      ClassifiedPicturesViewModel viewModel,
+  ClassifiedFilesCard(
+      ClassifiedFilesViewModel viewModel,
       PageContext context,
       Consumer<Path> open,
       Runnable close) {
+    super(context.texts().get("models.file.answers"));
     this.viewModel = viewModel;
     this.texts = context.texts();
     this.shown = new FilteredList<>(viewModel.pictures());
     Thumbnails thumbnails = new Thumbnails(context.tasks());
     this.grid = new GridView<>(shown);
     grid.widthProperty().addListener((o, before, now) -> fitCells());
-    grid.setCellHeight(ClassifiedPictureCell.HEIGHT);
+    grid.setCellHeight(ClassifiedFileCell.HEIGHT);
     grid.setHorizontalCellSpacing(GAP);
     grid.setVerticalCellSpacing(GAP);
     grid.setCellFactory(
         view ->
-            new ClassifiedPictureCell(
+            new ClassifiedFileCell(
                 thumbnails::of,
                 texts,
                 picture -> {
@@ -77,11 +78,9 @@ final class ClassifiedPicturesCard {
     Button closeButton = Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close);
     HBox line = LabelFactory.line(8, filter, summary);
     HBox.setHgrow(summary, Priority.ALWAYS);
-    card =
-        new TitledCard(texts.get("models.file.answers"), progressLine(), line, grid)
-            .withAction(saveButton(context))
-            .withAction(closeButton);
-    card.getStyleClass().add("file-answers");
+    getChildren().addAll(progressLine(), line, grid);
+    withAction(saveButton(context)).withAction(closeButton);
+    getStyleClass().add("file-answers");
 
     viewModel.pictures().addListener((Observable change) -> showClasses());
     viewModel.error().addListener((o, before, now) -> showSummary());
@@ -103,7 +102,7 @@ final class ClassifiedPicturesCard {
     Path first = viewModel.pictures().get(0).file().toAbsolutePath();
     new AnswerSaving(context)
         .save(
-            card,
+            this,
             Objects.requireNonNull(first.getParent()),
             destination -> Files.writeString(destination, csv));
   }
@@ -111,33 +110,27 @@ final class ClassifiedPicturesCard {
   /** Cells share the width of the grid, and each is wide enough for the longest caption. */
   private void fitCells() {
     double room = grid.getWidth() - SCROLL_BAR_WIDTH;
-    double needed = ClassifiedPictureCell.widthFor(viewModel.pictures(), texts) + 2 * GAP;
+    double needed = ClassifiedFileCell.widthFor(viewModel.pictures(), texts) + 2 * GAP;
     double columns = Math.max(1, Math.floor(room / needed));
     grid.setCellWidth(
-        Math.max(ClassifiedPictureCell.PICTURE_SIZE, Math.floor(room / columns) - 2 * GAP));
+        Math.max(ClassifiedFileCell.PICTURE_SIZE, Math.floor(room / columns) - 2 * GAP));
   }
 
   private Node progressLine() {
     ProgressMeter meter = new ProgressMeter();
     viewModel.progress().addListener((o, before, now) -> meter.show(now.doubleValue()));
     HBox.setHgrow(meter, Priority.ALWAYS);
-    Button cancel = Buttons.of(texts.get("shell.cancel"), viewModel::cancel);
-    cancel.getStyleClass().add("small");
+    Button cancel = Buttons.small(texts.get("shell.cancel"), viewModel::cancel);
     HBox line = LabelFactory.line(10, meter, cancel);
-    line.visibleProperty().bind(viewModel.running());
-    line.managedProperty().bind(line.visibleProperty());
+    Nodes.showWhile(line, viewModel.running());
     return line;
-  }
-
-  Node node() {
-    return card;
   }
 
   /** Shows the title with the name of the model. */
   void show(ModelRow model, boolean pictures, boolean tags) {
     ofTags = tags;
     ofPictures = pictures;
-    card.note().setText(model.name());
+    note().setText(model.name());
     showClasses();
     filter.setValue(everything());
     applyFilter();

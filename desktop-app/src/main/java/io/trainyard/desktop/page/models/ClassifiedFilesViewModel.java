@@ -13,7 +13,6 @@ import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,24 +36,24 @@ import org.jspecify.annotations.Nullable;
  * Classifies many pictures or text files with one model, and sorts them, the least certain first.
  * Use it on the JavaFX thread.
  */
-final class ClassifiedPicturesViewModel {
+final class ClassifiedFilesViewModel {
   private final ModelApi api;
   private final TaskRunner tasks;
   private final Translations texts;
-  private final ObservableList<ClassifiedPicture> pictures = FXCollections.observableArrayList();
+  private final ObservableList<ClassifiedFile> pictures = FXCollections.observableArrayList();
   private final ReadOnlyBooleanWrapper running = new ReadOnlyBooleanWrapper(false);
   private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(0);
   private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
   private @Nullable RunningTask task;
 
-  ClassifiedPicturesViewModel(ModelApi api, TaskRunner tasks, Translations texts) {
+  ClassifiedFilesViewModel(ModelApi api, TaskRunner tasks, Translations texts) {
     this.api = api;
     this.tasks = tasks;
     this.texts = texts;
   }
 
   /** The pictures classified so far, the least certain first. */
-  ObservableList<ClassifiedPicture> pictures() {
+  ObservableList<ClassifiedFile> pictures() {
     return pictures;
   }
 
@@ -117,7 +116,7 @@ final class ClassifiedPicturesViewModel {
     columns.addAll(numbers ? PredictedNumber.COLUMNS : PredictedTags.columns(tags));
     columns.add(Remarks.UNFAMILIAR);
     return pictures.stream()
-        .sorted(Comparator.comparing(ClassifiedPicture::file))
+        .sorted(Comparator.comparing(ClassifiedFile::file))
         .map(picture -> Csv.lineWithoutFormulas(picture.cells(columns.size())))
         .collect(Collectors.joining("", Csv.line(columns), ""));
   }
@@ -133,23 +132,22 @@ final class ClassifiedPicturesViewModel {
 
   private void add(Map<Path, ItemPrediction> answers, double share, TaskProgressReporter reporter) {
     if (!reporter.isCancelled()) {
-      List<ClassifiedPicture> all = new ArrayList<>(pictures);
-      answers.forEach(
-          (file, answer) -> all.add(withShortError(ClassifiedPicture.of(file, answer))));
-      all.sort(ClassifiedPicture.LEAST_CERTAIN_FIRST);
+      List<ClassifiedFile> all = new ArrayList<>(pictures);
+      answers.forEach((file, answer) -> all.add(withShortError(ClassifiedFile.of(file, answer))));
+      all.sort(ClassifiedFile.LEAST_CERTAIN_FIRST);
       pictures.setAll(all);
       progress.set(share);
     }
   }
 
   /** The command that installs a converter stands once, above the pictures. */
-  private ClassifiedPicture withShortError(ClassifiedPicture answer) {
+  private ClassifiedFile withShortError(ClassifiedFile answer) {
     Optional<String> note =
         Optional.ofNullable(answer.error()).flatMap(ImportNote.FAULT_NO_CONVERTER::in);
     if (note.isEmpty()) {
       return answer;
     }
-    error.set(answer.file().getFileName() + " " + new ImportNoteTexts(texts).of(note.get()) + ".");
-    return ClassifiedPicture.unanswered(answer.file(), texts.get("models.noConverter"));
+    error.set(answer.file().getFileName() + " " + texts.importNotes().of(note.get()) + ".");
+    return ClassifiedFile.unanswered(answer.file(), texts.get("models.noConverter"));
   }
 }

@@ -5,17 +5,17 @@ import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
-import io.trainyard.localcluster.install.MathsLibraryFolder;
+import io.trainyard.localcluster.install.NativeLibrariesFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /**
- * How to start a process that checks the maths library: it has the settings of a worker, loads the
- * library, prints the result and exits. If the library is not unpacked yet, this process unpacks
- * it.
+ * How to start a process that checks the native libraries: it has the settings of a worker, loads
+ * the library, prints the result and exits. If the library is not unpacked yet, this process
+ * unpacks it.
  */
-public record MathsCheckLaunchConfig(TrainyardHome home, Installation installation) {
+public record NativeCheckLaunchConfig(TrainyardHome home, Installation installation) {
   public List<String> command(Path scratch) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
@@ -36,7 +36,7 @@ public record MathsCheckLaunchConfig(TrainyardHome home, Installation installati
 
   /** The folder of the unpacked library, which may not exist yet. */
   public Path natives() {
-    return new MathsLibraryFolder(installation, home.mathsLibrary()).folder();
+    return new NativeLibrariesFolder(installation, home.nativeLibraries()).folder();
   }
 
   private ClassPath classPath() {

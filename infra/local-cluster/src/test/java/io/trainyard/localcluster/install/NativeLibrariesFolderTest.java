@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MathsLibraryFolderTest {
+class NativeLibrariesFolderTest {
   @TempDir Path folder;
 
   @Test
   void usesTheUsersFolderUnlessTheInstallationHasTheLibrary() throws IOException {
     Installation installation = installation("maths-1.jar");
     Path own = folder.resolve("own");
-    assertThat(new MathsLibraryFolder(installation, own).folder()).isEqualTo(own);
+    assertThat(new NativeLibrariesFolder(installation, own).folder()).isEqualTo(own);
 
     Files.createDirectories(folder.resolve("unpacked/maths-1.jar"));
-    MathsLibraryFolder.moveIntoInstallation(installation, folder.resolve("unpacked"));
+    NativeLibrariesFolder.moveIntoInstallation(installation, folder.resolve("unpacked"));
 
-    assertThat(new MathsLibraryFolder(installation, own).folder())
+    assertThat(new NativeLibrariesFolder(installation, own).folder())
         .isEqualTo(folder.resolve("lib/natives"));
     assertThat(folder.resolve("unpacked")).doesNotExist();
     Files.createDirectories(folder.resolve("lib/natives/tokenizers"));
-    assertThat(MathsLibraryFolder.isPackagedIn(installation)).isTrue();
+    assertThat(NativeLibrariesFolder.isPackagedIn(installation)).isTrue();
   }
 
   @Test
@@ -32,13 +32,13 @@ class MathsLibraryFolderTest {
     Installation installation = installation("maths-2.jar");
     Path own = folder.resolve("own");
     Files.createDirectories(folder.resolve("lib/natives/maths-1.jar"));
-    assertThat(new MathsLibraryFolder(installation, own).folder()).isEqualTo(own);
+    assertThat(new NativeLibrariesFolder(installation, own).folder()).isEqualTo(own);
 
     Files.createDirectories(folder.resolve("unpacked/maths-2.jar"));
-    MathsLibraryFolder.moveIntoInstallation(installation, folder.resolve("unpacked"));
+    NativeLibrariesFolder.moveIntoInstallation(installation, folder.resolve("unpacked"));
 
     assertThat(folder.resolve("lib/natives/maths-1.jar")).doesNotExist();
-    assertThat(new MathsLibraryFolder(installation, own).folder())
+    assertThat(new NativeLibrariesFolder(installation, own).folder())
         .isEqualTo(folder.resolve("lib/natives"));
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param expected what the master expects of one training, in case there is no such run
  */
-record SearchForecast(
+record SearchOutlook(
     Translations texts, SearchSpec search, ClusterSnapshot snapshot, Optional<Duration> expected) {
   String text() {
     String key =

@@ -14,13 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClassifiedPicturesViewModelTest {
+class ClassifiedFilesViewModelTest {
   @TempDir Path folder;
 
   private final FakeModelApi api = new FakeModelApi();
   private final ManualTaskExecutor tasks = new ManualTaskExecutor();
-  private final ClassifiedPicturesViewModel pictures =
-      new ClassifiedPicturesViewModel(api, tasks.tasks(), new Translations(Language.ENGLISH));
+  private final ClassifiedFilesViewModel pictures =
+      new ClassifiedFilesViewModel(api, tasks.tasks(), new Translations(Language.ENGLISH));
   private final ModelRow model = ModelRow.finished(FakeModelApi.model("pets", ModelType.CNN, 0.9));
 
   private void create(String... names) throws IOException {
@@ -81,7 +81,7 @@ class ClassifiedPicturesViewModelTest {
 
     assertThat(pictures.error().get()).startsWith("c.heic is a HEIC").contains("“get it”");
     assertThat(pictures.pictures())
-        .extracting(ClassifiedPicture::error)
+        .extracting(ClassifiedFile::error)
         .containsExactly(null, "needs a converter", "needs a converter");
   }
 

@@ -14,7 +14,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class ColumnHeadingsTest {
+class TableColumnsTest {
   private static final String LONG = "Testgenauigkeit";
 
   @BeforeAll
@@ -33,7 +33,7 @@ class ColumnHeadingsTest {
     TableColumn<String, String> column = new TableColumn<>(LONG);
     column.setPrefWidth(80);
     if (inFull) {
-      ColumnHeadings.showInFull(column);
+      TableColumns.showHeadingInFull(column);
     }
     TableView<String> table = new TableView<>();
     table.getColumns().add(column);

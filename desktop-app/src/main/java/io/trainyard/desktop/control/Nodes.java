@@ -1,0 +1,58 @@
+package io.trainyard.desktop.control;
+
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+
+/** Sets properties of nodes that belong together. */
+public final class Nodes {
+  private Nodes() {}
+
+  /** Adds or removes a style class. */
+  public static void mark(Node node, String style, boolean on) {
+    node.getStyleClass().remove(style);
+    if (on) {
+      node.getStyleClass().add(style);
+    }
+  }
+
+  /** A node that is not shown takes no room. */
+  public static void setShown(Node node, boolean shown) {
+    node.setVisible(shown);
+    node.setManaged(shown);
+  }
+
+  public static void fixWidth(Region region, double width) {
+    region.setMinWidth(width);
+    region.setPrefWidth(width);
+    region.setMaxWidth(width);
+  }
+
+  /** Each of them takes room only while it is visible. */
+  public static void collapseIfHidden(Node... nodes) {
+    for (Node node : nodes) {
+      node.managedProperty().bind(node.visibleProperty());
+    }
+  }
+
+  public static void showWhile(Node node, ObservableValue<Boolean> condition) {
+    node.visibleProperty().bind(condition);
+    collapseIfHidden(node);
+  }
+
+  /** Takes the rest of the width of its {@link HBox}. */
+  public static void fillWidth(Region region) {
+    region.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(region, Priority.ALWAYS);
+  }
+
+  /** Gives the content the width of the pane. */
+  public static ScrollPane scrolling(Node content) {
+    ScrollPane pane = new ScrollPane(content);
+    pane.setFitToWidth(true);
+    return pane;
+  }
+}

@@ -1,0 +1,76 @@
+package io.trainyard.desktop.control;
+
+import javafx.application.Platform;
+import javafx.beans.InvalidationListener;
+import javafx.beans.Observable;
+import javafx.collections.ListChangeListener;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.text.Font;
+
+/** Behaviour that the columns of JavaFX lack. Use it on the JavaFX thread. */
+public final class TableColumns {
+  private static final double PADDING = 20;
+  private static final double SORT_ARROW = 20;
+  private static final double SCROLL_BAR = 16;
+
+  private TableColumns() {}
+
+  /** Makes the column at least as wide as its heading, with the arrow if it can be sorted. */
+  public static void showHeadingInFull(TableColumn<?, ?> column) {
+
+    // As in trainyard.css.
+    double heading = LabelFactory.width(column.getText(), Font.font("Inter Medium", 11.5));
+    double arrow = column.isSortable() ? SORT_ARROW : 0;
+    double width = Math.ceil(heading) + PADDING + arrow;
+    column.setMinWidth(Math.max(column.getMinWidth(), width));
+  }
+
+  /**
+   * Gives the column the width that the others leave. The table scrolls if there is none.
+   *
+   * @param least the width of the column without free space
+   */
+  public static <S> void fillWidth(TableView<S> table, TableColumn<S, ?> column, double least) {
+    InvalidationListener listener = changed -> fill(table, column, least);
+    table.widthProperty().addListener(listener);
+    ((Observable) table.getVisibleLeafColumns()).addListener(listener);
+    fill(table, column, least);
+  }
+
+  private static <S> void fill(TableView<S> table, TableColumn<S, ?> column, double least) {
+    double others =
+        table.getVisibleLeafColumns().stream()
+            .filter(other -> other != column)
+            .mapToDouble(TableColumn::getWidth)
+            .sum();
+    column.setPrefWidth(Math.max(least, table.getWidth() - others - SCROLL_BAR));
+  }
+
+  /**
+   * Sorts a column whose order ascends to the best values. The first click on its heading shows the
+   * best rows, and the second the worst. A table would end the sorting with the second click,
+   * because it begins with ascending values.
+   */
+  public static <S> void sortBestFirst(TableView<S> table, TableColumn<S, ?> column) {
+    ListChangeListener<TableColumn<S, ?>> listener =
+        change -> {
+          while (change.next()) {
+            if (change.getAddedSubList().contains(column)) {
+              column.setSortType(TableColumn.SortType.DESCENDING);
+            }
+            if (change.getList().isEmpty() && change.getRemoved().contains(column)) {
+              Platform.runLater(() -> sortAscending(table, column));
+            }
+          }
+        };
+    table.getSortOrder().addListener(listener);
+  }
+
+  private static <S> void sortAscending(TableView<S> table, TableColumn<S, ?> column) {
+    if (table.getSortOrder().isEmpty()) {
+      table.getSortOrder().add(column);
+      column.setSortType(TableColumn.SortType.ASCENDING);
+    }
+  }
+}
