@@ -110,9 +110,9 @@ tests:
         values: "100x30"
       - series: 'jvm_memory_max_bytes{area="heap", id="b", node="worker-1"}'
         values: "-1x30"
-      - series: 'container_memory_working_set_bytes{container_label_com_docker_compose_service="redis"}'
+      - series: 'container_memory_working_set_bytes{container_label_com_docker_compose_service="redis", name="trainyard-redis-1"}'
         values: "96x30"
-      - series: 'container_spec_memory_limit_bytes{container_label_com_docker_compose_service="redis"}'
+      - series: 'container_spec_memory_limit_bytes{container_label_com_docker_compose_service="redis", name="trainyard-redis-1"}'
         values: "100x30"
       - series: 'container_memory_working_set_bytes{container_label_com_docker_compose_service="unlimited"}'
         values: "96x30"
@@ -146,9 +146,9 @@ tests:
       - eval_time: 6m
         alertname: ContainerMemoryHigh
         exp_alerts:
-          - exp_labels: {severity: warning, container_label_com_docker_compose_service: redis}
+          - exp_labels: {severity: warning, container_label_com_docker_compose_service: redis, name: trainyard-redis-1}
             exp_annotations:
-              summary: "redis is near its memory limit"
+              summary: "trainyard-redis-1 is near its memory limit"
               description: "At the limit, the kernel kills its process."
       - {eval_time: 1m, alertname: DiskLow, exp_alerts: []}
       - eval_time: 3m
@@ -225,6 +225,8 @@ tests:
         values: "10x80"
       - series: 'kafka_consumergroup_lag{consumergroup="trainyard.workers", topic="trainyard.tasks", partition="1"}'
         values: "2x80"
+      - series: 'kafka_consumergroup_members{consumergroup="trainyard.workers"}'
+        values: "2x80"
       - series: 'trainyard_journal_lag{node="worker-1"}'
         values: "0x4 500x40"
       - series: 'trainyard_history_lag{node="master"}'
@@ -236,7 +238,7 @@ tests:
       - eval_time: 3m
         alertname: KafkaBrokersMissing
         exp_alerts:
-          - exp_labels: {severity: critical, job: kafka-exporter}
+          - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Only 2 of 3 Kafka brokers are available"
               description: "With two brokers, everything works. With one, no new records are accepted."
@@ -276,3 +278,43 @@ tests:
             exp_annotations:
               summary: "worker-1 dropped metrics or log lines"
               description: "Kafka did not accept them in time. Runs are not affected, but their charts have gaps."
+
+  # Broker 3 leads nothing. It ends together with broker 2 after 5 minutes. After 20, no leader answers.
+  - name: kafka without a quorum still lists three brokers, and no groups
+    interval: 1m
+    input_series:
+      - series: 'kafka_brokers{job="kafka-exporter"}'
+        values: "3x30"
+      - series: 'kafka_topic_partition_replicas{topic="trainyard.tasks", partition="0"}'
+        values: "3x30"
+      - series: 'kafka_topic_partition_replicas{topic="trainyard.tasks", partition="1"}'
+        values: "3x30"
+      - series: 'kafka_topic_partition_leader{topic="trainyard.tasks", partition="0"}'
+        values: "1x30"
+      - series: 'kafka_topic_partition_leader{topic="trainyard.tasks", partition="1"}'
+        values: "2x30"
+      - series: 'kafka_topic_partition_current_offset{topic="trainyard.tasks", partition="0"}'
+        values: "9x19 stale"
+      - series: 'kafka_topic_partition_current_offset{topic="trainyard.tasks", partition="1"}'
+        values: "9x4 stale"
+      - series: 'kafka_topic_partition_oldest_offset{topic="trainyard.tasks", partition="0"}'
+        values: "0x19 stale"
+      - series: 'kafka_topic_partition_oldest_offset{topic="trainyard.tasks", partition="1"}'
+        values: "0x4 stale"
+    alert_rule_test:
+      - {eval_time: 4m, alertname: KafkaBrokersMissing, exp_alerts: []}
+      - eval_time: 7m
+        alertname: KafkaBrokersMissing
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Only 1 of 3 Kafka brokers are available"
+              description: "With two brokers, everything works. With one, no new records are accepted."
+      - eval_time: 22m
+        alertname: KafkaBrokersMissing
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Only 0 of 3 Kafka brokers are available"
+              description: "With two brokers, everything works. With one, no new records are accepted."
+      - {eval_time: 18m, alertname: KafkaConsumerLag, exp_alerts: []}

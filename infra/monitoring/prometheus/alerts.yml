@@ -80,7 +80,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.container_label_com_docker_compose_service }} is near its memory limit"
+          summary: "{{ $labels.name }} is near its memory limit"
           description: "At the limit, the kernel kills its process."
 
       - alert: DiskLow
@@ -127,7 +127,13 @@ groups:
   - name: kafka
     rules:
       - alert: KafkaBrokersMissing
-        expr: kafka_brokers < 3
+        # Without a quorum, nobody removes a dead broker from kafka_brokers. So while a partition has no offset, only
+        # the leaders that answer count. Not always, because a broker that is back leads nothing for some minutes.
+        # Without any broker, the exporter does not answer in time; then Down and ExporterDown fire.
+        expr: >-
+          ((count(count_values("broker", kafka_topic_partition_leader and kafka_topic_partition_current_offset)) or vector(0))
+          and on () (kafka_topic_partition_replicas unless kafka_topic_partition_current_offset)
+          or min(kafka_brokers)) < 3
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -145,12 +151,14 @@ groups:
       - alert: KafkaConsumerLag
         # The exporter reports -1 for a partition that was never read; then all its records count. The limit is above
         # the few tasks whose offsets are not committed yet: a partition that no worker reads soon has more.
+        # While the group's coordinator does not answer, the exporter reports no members, and the lag is unknown.
         expr: >-
           sum by (topic) (
           (kafka_consumergroup_lag{consumergroup="trainyard.workers"} >= 0)
           or on (topic, partition)
           (kafka_topic_partition_current_offset{topic="trainyard.tasks"} - kafka_topic_partition_oldest_offset)
           ) > 5
+          and on () kafka_consumergroup_members{consumergroup="trainyard.workers"}
         for: 10m
         labels: {severity: warning}
         annotations:

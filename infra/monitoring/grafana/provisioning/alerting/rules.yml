@@ -263,7 +263,7 @@ groups:
     labels:
       severity: "warning"
     annotations:
-      summary: "{{ $labels.container_label_com_docker_compose_service }} is near its memory limit"
+      summary: "{{ $labels.name }} is near its memory limit"
       description: "At the limit, the kernel kills its process."
     data:
     - refId: "query"
@@ -445,7 +445,7 @@ groups:
       datasourceUid: "trainyard-prometheus"
       model:
         refId: "query"
-        expr: "kafka_brokers < 3"
+        expr: "((count(count_values(\"broker\", kafka_topic_partition_leader and kafka_topic_partition_current_offset)) or vector(0)) and on () (kafka_topic_partition_replicas unless kafka_topic_partition_current_offset) or min(kafka_brokers)) < 3"
         instant: true
     - refId: "fires"
       datasourceUid: "__expr__"
@@ -499,7 +499,7 @@ groups:
       datasourceUid: "trainyard-prometheus"
       model:
         refId: "query"
-        expr: "sum by (topic) ( (kafka_consumergroup_lag{consumergroup=\"trainyard.workers\"} >= 0) or on (topic, partition) (kafka_topic_partition_current_offset{topic=\"trainyard.tasks\"} - kafka_topic_partition_oldest_offset) ) > 5"
+        expr: "sum by (topic) ( (kafka_consumergroup_lag{consumergroup=\"trainyard.workers\"} >= 0) or on (topic, partition) (kafka_topic_partition_current_offset{topic=\"trainyard.tasks\"} - kafka_topic_partition_oldest_offset) ) > 5 and on () kafka_consumergroup_members{consumergroup=\"trainyard.workers\"}"
         instant: true
     - refId: "fires"
       datasourceUid: "__expr__"

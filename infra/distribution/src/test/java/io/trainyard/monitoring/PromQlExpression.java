@@ -44,9 +44,9 @@ record PromQlExpression(String where, String text, boolean shown) {
     return all;
   }
 
-  /** The text with this range instead of the variable that Grafana replaces. */
+  /** The text as Grafana sends it for a dashboard of 30 minutes, with this range for rates. */
   String textWithRange(String range) {
-    return text.replace("$__rate_interval", range);
+    return text.replace("$__rate_interval", range).replace("$__range", "30m");
   }
 
   /** The selected series: names with their label matchers. */
