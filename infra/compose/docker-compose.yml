@@ -346,6 +346,32 @@ services:
       TRAINYARD_HTTP_ALLOWED_HOSTS: worker
     volumes: ["threads:/var/lib/trainyard-threads", "node-secrets:/run/trainyard:ro"]
 
+  # Runs only on request, while the cluster is stopped: docker-compose run --rm -T backup save >FILE, or restore <FILE
+  backup:
+    # Has GNU tar, and needs no build on a new computer.
+    image: cassandra:5.0.9
+    profiles: [backup]
+    entrypoint: ["bash", "/backup.sh"]
+    working_dir: /volumes
+    # To see whether the cluster runs.
+    networks: [inside]
+    dns_opt: *no-foreign-names
+    # A log would hold a copy of the output, with the secrets.
+    logging: {driver: none}
+    volumes:
+      - ./backup.sh:/backup.sh:ro
+      - ${SECRETS_DIR:-./secrets}:/secrets
+      - kafka-1:/volumes/kafka-1
+      - kafka-2:/volumes/kafka-2
+      - kafka-3:/volumes/kafka-3
+      - cassandra-1:/volumes/cassandra-1
+      - cassandra-2:/volumes/cassandra-2
+      - master:/volumes/master
+      - worker-1:/volumes/worker-1
+      - worker-2:/volumes/worker-2
+      - prometheus:/volumes/prometheus
+      - grafana:/volumes/grafana
+
   kafdrop:
     <<: *service
     image: obsidiandynamics/kafdrop:4.2.0
@@ -373,6 +399,8 @@ services:
     image: danielqsj/kafka-exporter:v1.9.0
     mem_limit: 128m
     labels: {trainyard.address: "127.0.0.1:${KAFKA_EXPORTER_PORT:-9308}"}
+    # The search for the name of a stopped broker would take longer than Prometheus waits.
+    dns_opt: *no-foreign-names
     # Kafka 4 no longer supports the exporter's default protocol version.
     command:
       - --kafka.server=kafka-1:19092
@@ -393,7 +421,10 @@ services:
     user: "10001:10001"
     mem_limit: 64m
     labels: {trainyard.address: "127.0.0.1:${REDIS_EXPORTER_PORT:-9121}"}
+    # Without these two, it waits for a Redis that is gone longer than Prometheus waits, and RedisDown never fires.
+    dns_opt: *no-foreign-names
     environment:
+      REDIS_EXPORTER_CONNECTION_TIMEOUT: 3s
       REDIS_ADDR: redis://redis:6379
       REDIS_USER: trainyard
       REDIS_PASSWORD_FILE: /run/trainyard/redis-exporter.json

@@ -84,6 +84,19 @@ class ComposeFileTest {
     assertThat(services.at("/cadvisor/volumes").toString()).doesNotContain("/var/lib/docker");
   }
 
+  /** Prometheus waits 10 s. After that, it does not learn that the exporter's service is gone. */
+  @Test
+  void exportersGiveUpOnAStoppedServiceBeforePrometheusDoes() {
+    JsonNode services = InfraFiles.compose().path("services");
+
+    for (String exporter : List.of("kafka-exporter", "redis-exporter")) {
+      assertThat(services.path(exporter).at("/dns_opt/0").asText()).isEqualTo("ndots:1");
+    }
+    assertThat(
+            services.at("/redis-exporter/environment/REDIS_EXPORTER_CONNECTION_TIMEOUT").asText())
+        .matches("[1-4]s");
+  }
+
   @Test
   void theDockerfileOfTheNodesUsesTheSameCassandra() {
     assertThat(InfraFiles.text(InfraFiles.COMPOSE.resolve("node/Dockerfile")))

@@ -1,0 +1,128 @@
+package io.trainyard.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.acceptance.ShellCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script of the service {@code backup}, on the folders of an old and a new computer. */
+@EnabledOnOs(OS.LINUX)
+class BackupScriptTest {
+  private static final String JOURNAL = "volumes/kafka-1/journal/0.log";
+  private static final String TOKEN = "secrets/token";
+
+  @TempDir Path folder;
+  private Path file;
+  private String running = "";
+
+  @BeforeEach
+  void saveACluster() throws IOException {
+    // In place of Docker's name server.
+    Path getent = write("bin/getent", "#!/bin/sh\n[ \"$2\" = \"$RUNNING\" ]\n");
+    assertThat(getent.toFile().setExecutable(true)).isTrue();
+    for (String computer : List.of("old", "new")) {
+      Files.createDirectories(folder.resolve(computer + "/volumes/kafka-1"));
+      Files.createDirectories(folder.resolve(computer + "/volumes/master"));
+      write(computer + "/" + TOKEN, computer);
+    }
+    Files.setPosixFilePermissions(
+        folder.resolve("old/" + TOKEN), PosixFilePermissions.fromString("rw-------"));
+    write("old/" + JOURNAL, "runs");
+    file = folder.resolve("backup.tar.gz");
+    assertThat(backup("old", "save >").exitCode()).isZero();
+  }
+
+  @Test
+  void restoresDataAndSecrets() throws IOException {
+    ShellCommand.Result result = backup("new", "restore <");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(folder.resolve("new/" + JOURNAL)).hasContent("runs");
+    assertThat(folder.resolve("new/" + TOKEN)).hasContent("old");
+    assertThat(Files.getPosixFilePermissions(folder.resolve("new/" + TOKEN)))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @Test
+  void doesNotRestoreOverData() throws IOException {
+    Path own = write("new/volumes/master/.own", "mine");
+
+    assertFails(backup("new", "restore <"), "The cluster has data");
+    assertThat(own).hasContent("mine");
+  }
+
+  @Test
+  void restoresNothingFromATruncatedFile() throws IOException {
+    byte[] whole = Files.readAllBytes(file);
+    Files.write(file, Arrays.copyOf(whole, whole.length - 4));
+
+    assertFails(backup("new", "restore <"), "Nothing was restored");
+  }
+
+  @Test
+  void refusesWhileAServiceRuns() {
+    running = "master";
+
+    assertFails(backup("new", "restore <"), "The service master runs");
+    assertFails(backup("old", "save >"), "The service master runs");
+  }
+
+  @Test
+  void doesNotSaveWithoutDataOrSecrets() throws IOException {
+    Files.delete(folder.resolve("old/" + TOKEN));
+
+    assertFails(backup("new", "save >"), "The cluster has no data");
+    assertFails(backup("old", "save >"), "set SECRETS_DIR");
+  }
+
+  /** Each start writes the secrets' volumes again, and {@code threads} is about running workers. */
+  @Test
+  void theServiceHasEveryVolumeWithData() {
+    JsonNode compose = InfraFiles.compose();
+
+    assertThat(compose.path("volumes").fieldNames())
+        .toIterable()
+        .filteredOn(name -> !name.endsWith("-secrets") && !name.equals("threads"))
+        .isNotEmpty()
+        .allSatisfy(
+            name -> {
+              assertThat(compose.at("/services/backup/volumes").toString())
+                  .contains("\"" + name + ":/volumes/" + name + "\"");
+              assertThat(compose.path("services").has(name)).as(name).isTrue();
+            });
+    assertThat(compose.at("/services/backup/logging/driver").asText()).isEqualTo("none");
+  }
+
+  private void assertFails(ShellCommand.Result result, String message) {
+    assertThat(result.exitCode()).isOne();
+    assertThat(result.err()).contains(message);
+    assertThat(folder.resolve("new/volumes/kafka-1")).isEmptyDirectory();
+    assertThat(folder.resolve("new/" + TOKEN)).hasContent("new");
+  }
+
+  private ShellCommand.Result backup(String computer, String redirected) {
+    String script = InfraFiles.COMPOSE.resolve("backup.sh").toString();
+    return ShellCommand.run(
+        folder.resolve(computer + "/volumes"),
+        Map.of("RUNNING", running, "PATH", folder.resolve("bin") + ":" + System.getenv("PATH")),
+        List.of("sh", "-c", "bash \"$0\" " + redirected + "\"$1\"", script, file.toString()));
+  }
+
+  private Path write(String name, String content) throws IOException {
+    Path path = folder.resolve(name);
+    Files.createDirectories(path.getParent());
+    return Files.writeString(path, content);
+  }
+}
