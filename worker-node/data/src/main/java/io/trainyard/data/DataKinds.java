@@ -18,7 +18,7 @@ import io.trainyard.data.picture.PictureArchiveReader;
 import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.recording.RecordingArchiveReader;
 import io.trainyard.data.recording.RecordingData;
-import io.trainyard.data.recording.TableOrSeriesReader;
+import io.trainyard.data.recording.TableUploadReader;
 import io.trainyard.data.sound.SoundArchiveReader;
 import io.trainyard.data.sound.SoundData;
 import io.trainyard.data.staging.ParsedDataset;
@@ -42,7 +42,7 @@ public final class DataKinds {
       List.of(
           new SoundArchiveReader(DataKinds::readWithoutSounds),
           new RecordingArchiveReader(),
-          new TableOrSeriesReader(),
+          new TableUploadReader(),
           new TextArchiveReader(false),
           new PictureArchiveReader());
 

@@ -23,7 +23,7 @@ class DataKindsTest {
   @ParameterizedTest
   @CsvSource({
     "a=1/x_TRAIN.parquet a=1/x_TEST.parquet, RecordingArchiveReader",
-    "part-0.parquet part-1.parquet a.txt b.txt, TableOrSeriesReader",
+    "part-0.parquet part-1.parquet a.txt b.txt, TableUploadReader",
     "spam/1.txt ham/1.txt, TextArchiveReader",
     "cat/1.png cat/1.txt dog/1.png dog/1.txt, PictureArchiveReader",
   })

@@ -15,5 +15,14 @@ public enum NumericColumnFormat {
   /** Dates with the month first, such as {@code 12/24/2026}. */
   DATE_MONTH_FIRST,
   /** Times of a day, which give seconds since midnight. */
-  TIME
+  TIME;
+
+  public boolean isNumber() {
+    return this == DECIMAL_POINT || this == DECIMAL_COMMA;
+  }
+
+  /** Whether the cells give seconds since 1970. */
+  public boolean isDate() {
+    return this == DATE_YEAR_FIRST || this == DATE_DAY_FIRST || this == DATE_MONTH_FIRST;
+  }
 }

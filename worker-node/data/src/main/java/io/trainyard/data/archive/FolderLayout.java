@@ -3,9 +3,9 @@ package io.trainyard.data.archive;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -58,9 +58,9 @@ public final class FolderLayout {
   /** Called once, after all pictures were added. */
   public void interpret() {
     FolderNode top = unwrap(root);
-    Map<FolderNode, DestinationSplit> splits = splits(top);
+    Map<FolderNode, Split> splits = splits(top);
     splits.forEach(FolderNode::setSplit);
-    if (!splits.containsValue(DestinationSplit.TRAINING)) {
+    if (!splits.containsValue(Split.TRAINING)) {
       markClasses(top.folders().stream().filter(folder -> !splits.containsKey(folder)).toList());
     }
     // The classes of the training pictures tell whether a single folder for testing is a class.
@@ -83,8 +83,8 @@ public final class FolderLayout {
   }
 
   /** Returns those folders that stand for splits. */
-  private Map<FolderNode, DestinationSplit> splits(FolderNode top) {
-    Map<FolderNode, DestinationSplit> named = new LinkedHashMap<>();
+  private Map<FolderNode, Split> splits(FolderNode top) {
+    Map<FolderNode, Split> named = new LinkedHashMap<>();
     for (FolderNode folder : top.folders()) {
       SplitName.of(folder.name()).ifPresent(split -> named.put(folder, split));
     }
@@ -93,7 +93,7 @@ public final class FolderLayout {
       return named;
     }
     // The training pictures may lie beside a folder of test pictures: cat, dog, test/cat, test/dog.
-    named.values().removeIf(DestinationSplit.TRAINING::equals);
+    named.values().removeIf(Split.TRAINING::equals);
     named.keySet().removeIf(folder -> !hasClassesOf(top, folder));
     return named;
   }
@@ -145,9 +145,8 @@ public final class FolderLayout {
   }
 
   /** Says that a class has several folders, which the user may have meant as the classes. */
-  public Optional<String> note() {
-    return deeperFolder.map(
-        path -> ImportNote.DEEPER_FOLDERS.sentence(Words.printable(path), classLevel + 1));
+  public Optional<String> note(ImportNote wording) {
+    return deeperFolder.map(path -> wording.sentence(Words.printable(path), classLevel + 1));
   }
 
   /** Whether a class has folders for its splits, such as cat/train and cat/test. */
@@ -166,7 +165,7 @@ public final class FolderLayout {
   }
 
   public SplitAndClass find(ArchivePath picture) {
-    DestinationSplit split = DestinationSplit.TRAINING;
+    Split split = Split.TRAINING;
     Optional<String> className = Optional.empty();
     FolderNode folder = root;
     for (String name : picture.folders()) {

@@ -1,6 +1,6 @@
 package io.trainyard.data.archive;
 
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class FolderNode {
   private final String name;
   private final Map<String, FolderNode> folders = new TreeMap<>();
-  private @Nullable DestinationSplit split;
+  private @Nullable Split split;
   private boolean isClass;
 
   FolderNode(String name) {
@@ -41,11 +41,11 @@ final class FolderNode {
   }
 
   /** The split that the folder stands for; null if it stands for none. */
-  @Nullable DestinationSplit split() {
+  @Nullable Split split() {
     return split;
   }
 
-  void setSplit(DestinationSplit split) {
+  void setSplit(Split split) {
     this.split = split;
   }
 

@@ -1,6 +1,6 @@
 package io.trainyard.data.archive;
 
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.util.Optional;
 
 /**
@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param className empty if nothing tells its class
  * @param group the same for files that must stay in one split; 0 for one that stands alone
  */
-public record SplitAndClass(DestinationSplit split, Optional<String> className, long group) {
-  public SplitAndClass(DestinationSplit split, Optional<String> className) {
+public record SplitAndClass(Split split, Optional<String> className, long group) {
+  public SplitAndClass(Split split, Optional<String> className) {
     this(split, className, 0);
   }
 }

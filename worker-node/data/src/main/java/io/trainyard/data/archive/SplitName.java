@@ -1,6 +1,6 @@
 package io.trainyard.data.archive;
 
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 /** Recognises folders that are named after a split, such as train, seg_train or train2017. */
 public final class SplitName {
   /** In this order: a folder such as train_val is for training. */
-  private static final Map<DestinationSplit, Pattern> NAMES =
+  private static final Map<Split, Pattern> NAMES =
       new TreeMap<>(
           Map.of(
-              DestinationSplit.TRAINING, word("train(ing|set)?"),
-              DestinationSplit.VALIDATION, word("val(id|idation|set)?"),
-              DestinationSplit.TEST, word("test(ing|set)?")));
+              Split.TRAINING, word("train(ing|set)?"),
+              Split.VALIDATION, word("val(id|idation|set)?"),
+              Split.TEST, word("test(ing|set)?")));
 
   private SplitName() {}
 
@@ -23,7 +23,7 @@ public final class SplitName {
     return Pattern.compile("(.*[^a-z])?" + word + "([^a-z].*)?", Pattern.DOTALL);
   }
 
-  public static Optional<DestinationSplit> of(String folder) {
+  public static Optional<Split> of(String folder) {
     String name = folder.toLowerCase(Locale.ROOT);
     return NAMES.entrySet().stream()
         .filter(entry -> entry.getValue().matcher(name).matches())

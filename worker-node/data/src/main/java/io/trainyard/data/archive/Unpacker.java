@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
 
 /** Unpacks the entries of an archive, and of those in it, up to one limit. Not thread-safe. */
 public final class Unpacker {
@@ -24,14 +25,10 @@ public final class Unpacker {
   public void unpack(UntrustedZipFile zip, ZipEntry entry, Path copy) throws IOException {
     try (InputStream in = zip.open(entry);
         OutputStream out = Files.newOutputStream(copy)) {
-      byte[] buffer = new byte[1 << 14];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        room -= read;
-        if (room < 0) {
-          throw DatasetErrors.invalidFile(
-              "%s unpacks to more than the limit of %d MB.".formatted(archive, MAX_BYTES >> 20));
-        }
-        out.write(buffer, 0, read);
+      room -= IOUtils.copyLarge(in, out, 0, room + 1);
+      if (room < 0) {
+        throw DatasetErrors.invalidFile(
+            "%s unpacks to more than the limit of %d MB.".formatted(archive, MAX_BYTES >> 20));
       }
     } catch (ZipException | EOFException e) {
       throw DatasetErrors.damagedFile(zip.file().name(), e);

@@ -9,10 +9,10 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.picture.file.ForeignFormat;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Locale;
@@ -21,10 +21,11 @@ import java.util.OptionalLong;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.apache.commons.io.function.IOBiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An untrusted zip archive, opened only if its directory fits into memory. Not thread-safe. */
-public final class UntrustedZipFile implements AutoCloseable {
+public final class UntrustedZipFile implements Closeable {
   static final int MAX_ENTRIES = 500_000;
   private static final long MAX_DIRECTORY_BYTES = 32L << 20;
   private static final int START_BYTES = 1000;
@@ -40,10 +41,8 @@ public final class UntrustedZipFile implements AutoCloseable {
   }
 
   public static boolean startsLikeOne(DatasetFile file) throws IOException {
-    try (InputStream in = Files.newInputStream(file.path())) {
-      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
-          && ZipDirectorySize.of(file.path()).isPresent();
-    }
+    return Arrays.equals(file.start(4), new byte[] {'P', 'K', 3, 4})
+        && ZipDirectorySize.of(file.path()).isPresent();
   }
 
   public static UntrustedZipFile open(DatasetFile file) throws IOException {
@@ -89,18 +88,13 @@ public final class UntrustedZipFile implements AutoCloseable {
     }
   }
 
-  /** Receives the files of the archive one after the other. */
-  public interface Visitor {
-    void visit(ArchivePath path, ZipEntry entry) throws IOException;
-  }
-
   /** Visits all files except those that systems add. */
-  public void forEach(Visitor visitor) throws IOException {
+  public void forEach(IOBiConsumer<ArchivePath, ZipEntry> visitor) throws IOException {
     for (Iterator<? extends ZipEntry> all = zip.entries().asIterator(); all.hasNext(); ) {
       ZipEntry entry = all.next();
       ArchivePath path = ArchivePath.parse(entry.getName());
       if (!path.isIgnored()) {
-        visitor.visit(path, entry);
+        visitor.accept(path, entry);
       }
     }
   }
@@ -133,11 +127,9 @@ public final class UntrustedZipFile implements AutoCloseable {
 
   /** Names files that are no zip archives, whatever they are called. */
   private static Optional<TrainyardException> isOther(DatasetFile file) throws IOException {
-    try (InputStream in = Files.newInputStream(file.path())) {
-      return ForeignFormat.of(in.readNBytes(START_BYTES))
-          .filter(format -> format != ForeignFormat.ZIP)
-          .map(format -> DatasetErrors.invalidFile(file.name() + " " + format.words() + "."));
-    }
+    return ForeignFormat.of(file.start(START_BYTES))
+        .filter(format -> format != ForeignFormat.ZIP)
+        .map(format -> DatasetErrors.invalidFile(file.name() + " " + format.words() + "."));
   }
 
   private static TrainyardException tooMany(DatasetFile file) {

@@ -2,6 +2,8 @@ package io.trainyard.data.archive;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -11,6 +13,7 @@ import java.util.stream.IntStream;
  * the whole directory into memory, and an untrusted file can claim any size.
  */
 public final class ZipDirectorySize {
+  private static final int END_SIGNATURE = 0x06054B50;
   private static final int END_BYTES = 22;
   private static final int MAX_COMMENT_BYTES = 0xFFFF;
   private static final int DIRECTORY_SIZE_AT = 12;
@@ -29,21 +32,11 @@ public final class ZipDirectorySize {
       byte[] end = new byte[tail];
       in.seek(in.length() - tail);
       in.readFully(end);
+      ByteBuffer bytes = ByteBuffer.wrap(end).order(ByteOrder.LITTLE_ENDIAN);
       return IntStream.rangeClosed(0, tail - END_BYTES)
-          .filter(at -> isEnd(end, at))
-          .mapToLong(at -> little(end, at + DIRECTORY_SIZE_AT))
+          .filter(at -> bytes.getInt(at) == END_SIGNATURE)
+          .mapToLong(at -> Integer.toUnsignedLong(bytes.getInt(at + DIRECTORY_SIZE_AT)))
           .max();
     }
-  }
-
-  private static boolean isEnd(byte[] bytes, int at) {
-    return bytes[at] == 'P' && bytes[at + 1] == 'K' && bytes[at + 2] == 5 && bytes[at + 3] == 6;
-  }
-
-  private static long little(byte[] bytes, int at) {
-    return (bytes[at] & 0xFFL)
-        | (bytes[at + 1] & 0xFFL) << 8
-        | (bytes[at + 2] & 0xFFL) << 16
-        | (bytes[at + 3] & 0xFFL) << 24;
   }
 }

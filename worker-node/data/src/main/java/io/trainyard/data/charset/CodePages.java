@@ -11,17 +11,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * Finds the code page of a text that is not proper UTF-8: the one in which the text reads like a
  * language, so that its letters carry the least information.
  */
 public final class CodePages {
-  /** Bytes that can be read several times. */
-  @FunctionalInterface
-  public interface Bytes {
-    InputStream open() throws IOException;
-  }
 
   private static final int SAMPLE_BYTES = 1 << 15;
 
@@ -73,8 +69,8 @@ public final class CodePages {
    *
    * @param firstLetter where the first byte stands that is not ASCII
    */
-  public static String find(Bytes file, long firstLetter) throws IOException {
-    try (InputStream in = file.open()) {
+  public static String find(IOSupplier<InputStream> file, long firstLetter) throws IOException {
+    try (InputStream in = file.get()) {
       in.skipNBytes(Math.max(0, firstLetter - 1));
       String bytes = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
       String words = UNITS.matcher(bytes).replaceAll("");

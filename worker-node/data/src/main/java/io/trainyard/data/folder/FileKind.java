@@ -5,6 +5,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which files of an archive are items, and what sentences call them.
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
  * @param formats as in "JPEG, PNG or other pictures", without the last word
  * @param ending of the files in examples, such as "jpg"
  * @param classesFromNames says that the names of the files give the classes
+ * @param deeperFolders says that a class has several folders; null to say nothing
  * @param none the reason for an archive without such files; takes its name
  * @param withoutClasses the reason if nothing tells their classes; takes its name
  * @param speakerInNames whether 7_jackson_12 is of the class 7, and not of 7_jackson
@@ -25,6 +27,7 @@ public record FileKind(
     String formats,
     String ending,
     ImportNote classesFromNames,
+    @Nullable ImportNote deeperFolders,
     ReasonCode none,
     ReasonCode withoutClasses,
     boolean speakerInNames) {
@@ -36,6 +39,7 @@ public record FileKind(
           "JPEG, PNG or other",
           "jpg",
           ImportNote.CLASSES_FROM_NAMES,
+          ImportNote.DEEPER_FOLDERS,
           ReasonCode.NO_PICTURES,
           ReasonCode.PICTURES_WITHOUT_CLASSES,
           false);
@@ -48,6 +52,7 @@ public record FileKind(
           ".txt",
           "txt",
           ImportNote.CLASSES_FROM_TEXT_NAMES,
+          null,
           ReasonCode.NO_TEXTS,
           ReasonCode.TEXTS_WITHOUT_CLASSES,
           false);

@@ -13,8 +13,8 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +61,7 @@ final class FilePlaces {
             .map(form -> new FileNameClasses(kind, form))
             .toList();
     FileNames files = readNames();
-    try (Listings tables = Listings.open(zip, folder, kind, files, choice)) {
+    try (FileListings tables = FileListings.open(zip, folder, kind, files, choice)) {
       boolean needed = choice.asksForTable() || !(layout.hasClasses() || forms.get(0).areClasses());
       table =
           lackClasses
@@ -98,7 +98,7 @@ final class FilePlaces {
             files.add(path, place, kind);
             boolean open = choice.asksForTable() || place.className().isEmpty();
             lackClasses |= open;
-            if (open && place.split() == DestinationSplit.TRAINING) {
+            if (open && place.split() == Split.TRAINING) {
               forms.forEach(form -> form.add(path));
             }
           }
@@ -108,8 +108,8 @@ final class FilePlaces {
 
   private long readLayout() throws IOException {
     long[] items = {0};
-    LeftOutFiles others = new LeftOutFiles("file", "files");
-    LeftOutFiles archives = new LeftOutFiles("archive", "archives");
+    LeftOutFiles others = new LeftOutFiles();
+    LeftOutFiles archives = new LeftOutFiles();
     zip.forEach(
         (path, entry) -> {
           if (kind.counts(path)) {
@@ -133,8 +133,7 @@ final class FilePlaces {
     String name = zip.file().name();
     String none =
         "%s has no %s. %s Put %s %2$s into one folder for each class; unpack archives first."
-            .formatted(
-                name, kind.several(), others.words().replace(" left out", ""), kind.formats());
+            .formatted(name, kind.several(), others.words("file", "files"), kind.formats());
     ReasonCode reason = others.count() == archives.count() ? ReasonCode.FILE_PACKED : kind.none();
     return DatasetErrors.invalidFile(
             ArchiveContent.fault(name, others.count(), archives.count(), archives.first())
@@ -142,14 +141,14 @@ final class FilePlaces {
         .withReason(others.count() == 0 ? ReasonCode.FILE_EMPTY : reason, name);
   }
 
-  private TrainyardException withoutLabels(List<Listing> tables, FileNames files) {
+  private TrainyardException withoutLabels(List<FileListing> tables, FileNames files) {
     String name = zip.file().name();
     String asked = choice.column();
     Optional<CodedReason> mismatch =
         tables.stream()
             .flatMap(one -> one.mismatch(files, asked != null && one.find(asked) >= 0).stream())
             .findFirst();
-    if (mismatch.isPresent() && tables.stream().noneMatch(Listing::listsFiles)) {
+    if (mismatch.isPresent() && tables.stream().noneMatch(FileListing::listsFiles)) {
       return TrainyardException.of(ErrorCode.INVALID_DATASET, mismatch.get());
     }
     if (choice.kind() == LabelKind.TAGS) {
@@ -182,7 +181,11 @@ final class FilePlaces {
     }
     return names != null
         ? List.of(kind.classesFromNames().sentence())
-        : layout.note().stream().toList();
+        : deeperFolders().stream().toList();
+  }
+
+  Optional<String> deeperFolders() {
+    return Optional.ofNullable(kind.deeperFolders()).flatMap(layout::note);
   }
 
   /** What was guessed, with the options that decide otherwise. */

@@ -1,37 +1,32 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
-import io.trainyard.contract.dataset.Feature;
-import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.split.EqualItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.Arrangement;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagedPool;
-import io.trainyard.data.table.NumberedItems;
 import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
@@ -46,6 +41,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,46 +55,39 @@ public final class FileStaging {
   private final ItemStaging staging;
   private final Path folder;
   private final boolean merge;
-  private final DatasetFaults faults = new DatasetFaults();
+
   private final List<String> notes = new ArrayList<>();
   private final List<DataWarning> warnings = new ArrayList<>();
-  private final Map<DestinationSplit, LongStream.Builder> groups =
-      new EnumMap<>(DestinationSplit.class);
+  private final Map<Split, LongStream.Builder> groups = new EnumMap<>(Split.class);
+  private final List<String> deeperFolders = new ArrayList<>();
   private LabelChoice choice;
   private @Nullable String numberName;
   private @Nullable StagedTags tags;
   private @Nullable String groupColumn;
+  private @Nullable NumberLabel numberLabel;
 
-  /** The staged items of all splits, which end with their label if that is a number. */
-  public record Staged(
-      SplitChoice choice,
-      Arrangement arrangement,
-      @Nullable NumberLabel number,
-      @Nullable TagLabel tags) {
-    public StagedItems training() {
-      return choice.pool().parts().get(0);
-    }
-  }
-
-  /** What a preview shows of items that are rows of a table. */
-  public record Columns(
-      List<Feature> features,
-      List<String> names,
-      List<ItemSample> rows,
-      List<ColumnPreview> previews) {
-    public static final Columns NONE = new Columns(List.of(), List.of(), List.of(), List.of());
-  }
-
-  /**
-   * @param folder for tables that are unpacked meanwhile
-   * @param merge whether similar names are one class
-   */
-  public FileStaging(ItemStaging staging, Path folder, LabelChoice choice, boolean merge) {
-    this.staging = staging;
-    this.folder = folder;
-    this.choice = choice;
-    this.merge = merge;
+  private FileStaging(Upload upload) throws IOException {
+    this.choice = LabelChoice.of(upload.options());
+    this.folder = upload.folder();
+    this.merge = upload.options().mergesClasses();
+    this.staging = upload.openStaging();
     staging.classes().mergeSimilar(merge);
+  }
+
+  /** Lets a reader stage the files of an upload, and deletes them if it fails. */
+  public static ParsedDataset read(Upload upload, IOFunction<FileStaging, ParsedDataset> reader)
+      throws IOException {
+    FileStaging files = new FileStaging(upload);
+    return CloseOnFailure.get(files.staging, () -> reader.apply(files));
+  }
+
+  public long items() {
+    return staging.items();
+  }
+
+  /** Those of the items so far. */
+  public List<String> classes() {
+    return staging.classes().sortedNames();
   }
 
   /**
@@ -109,6 +98,7 @@ public final class FileStaging {
   public LabelledArchive open(DatasetFile file, FileKind kind, @Nullable Collection<String> classes)
       throws IOException {
     LabelledArchive archive = LabelledArchive.open(file, kind, folder, classes, choice);
+    archive.places().deeperFolders().ifPresent(deeperFolders::add);
     if (classes == null) {
       labelAs(archive.places());
     }
@@ -137,7 +127,7 @@ public final class FileStaging {
   }
 
   public DatasetFaults faults() {
-    return faults;
+    return staging.faults();
   }
 
   /** The live list. */
@@ -167,21 +157,16 @@ public final class FileStaging {
     }
   }
 
-  /** The note about deeper folders speaks of pictures. Null drops it. */
-  public void replaceDeeperFolders(@Nullable ImportNote other) {
-    for (String note : List.copyOf(notes)) {
-      ImportNote.Found found = ImportNote.find(note).orElse(null);
-      if (found != null
-          && found.note() == ImportNote.DEEPER_FOLDERS
-          && notes.remove(note)
-          && other != null) {
-        notes.add(other.sentence(found.values().toArray()));
-      }
-    }
+  /** Removes the notes about deeper folders, for a reader that may know what these stand for. */
+  public List<String> takeDeeperFolderNotes() {
+    List<String> taken = notes.stream().filter(deeperFolders::contains).toList();
+    notes.removeAll(taken);
+    return taken;
   }
 
   /** For files that are all faulty. */
   public TrainyardException noneReadable(String several) {
+    DatasetFaults faults = faults();
     String named =
         faults.first().stream()
             .limit(MAX_NAMED)
@@ -199,8 +184,8 @@ public final class FileStaging {
    *
    * @param cells the names of those in the origins
    */
-  public Staged split(int contentBytes, List<String> cells) throws IOException {
-    notes.addAll(0, DatasetCheck.check(staging, faults, labelKind() != LabelKind.CLASSES));
+  public SplitItems split(int contentBytes, List<String> cells) throws IOException {
+    notes.addAll(0, DatasetCheck.check(staging, labelKind() != LabelKind.CLASSES));
     StagedPool pool =
         staging.pool(
             contentBytes + (numberName == null ? 0 : Double.BYTES),
@@ -208,14 +193,19 @@ public final class FileStaging {
             tags == null ? null : tags.ofItems());
     SplitChoice splits = new SplitChoice(pool, staging.holdOut());
     Arrangement arrangement = arrange(splits, cells);
-    NumberLabel number = null;
     if (numberName != null) {
-      number =
-          StagedNumberLabels.fit(
-              numberName, pool.parts().get(0), arrangement.splits(), part(pool, 1), part(pool, 2));
-      notes.addAll(StagedNumberLabels.warnings(numberName, number));
+      numberLabel = StagedNumberLabels.fit(numberName, pool, arrangement.splits(), notes);
     }
-    return new Staged(splits, arrangement, number, tags == null ? null : tags.label());
+    return new SplitItems(staging, splits, arrangement);
+  }
+
+  /** Known after {@link #split}; null for classes and tags. */
+  public @Nullable NumberLabel numberLabel() {
+    return numberLabel;
+  }
+
+  public @Nullable TagLabel tagLabel() {
+    return tags == null ? null : tags.label();
   }
 
   private Arrangement arrange(SplitChoice splits, List<String> cells) throws IOException {
@@ -232,11 +222,10 @@ public final class FileStaging {
     }
     int[] all = EqualItems.joinedWith(splits, related, warnings);
     SplitAssignment drawn = splits.atRandom(all);
-    if (Groups.count(related, related.length) < related.length
-        && labelKind() == LabelKind.CLASSES) {
+    if (!Groups.areSingle(related) && labelKind() == LabelKind.CLASSES) {
       DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);
     }
-    boolean single = Groups.count(all, all.length) == all.length;
+    boolean single = Groups.areSingle(all);
     return new Arrangement(
         drawn,
         single ? Optional.empty() : Optional.of(staging.keep(all, false)),
@@ -245,41 +234,13 @@ public final class FileStaging {
         warnings);
   }
 
-  private static Optional<StagedItems> part(StagedPool pool, int part) {
-    return Optional.of(pool.parts().get(part)).filter(items -> items.items() > 0);
-  }
-
-  /** Reads staged items that are nothing but numbers of one format. */
-  public IndexedItems asNumbers(StagedItems items, ItemShape shape, NumberFormat format) {
-    return numberName == null
-        ? new StagedItemSource(items, shape, format)
-        : new NumberedItems(items, shape, format);
-  }
-
   public ParsedDataset toDataset(
-      Staged staged,
+      SplitItems split,
       String kind,
       Function<StagedItems, IndexedItems> items,
       Preparation preparation,
-      Columns columns) {
-    StagedPool pool = staged.choice().pool();
-    ParsedDataset dataset =
-        new ParsedDataset(
-            kind,
-            items.apply(staged.training()),
-            part(pool, 1).map(items),
-            part(pool, 2).map(items),
-            staged.choice().previewBalance(staged.arrangement().splits()),
-            columns.features(),
-            columns.names(),
-            columns.rows(),
-            faults.count(),
-            faults.first(),
-            notes,
-            preparation,
-            columns.previews(),
-            staged.arrangement(),
-            staging::close);
+      SplitItems.Preview preview) {
+    ParsedDataset dataset = split.toDataset(kind, items, preparation, preview, notes);
     return tags == null ? dataset : tags.applyTo(dataset);
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds the column of a table beside files that has their labels, or a column for each label. */
-record LabelColumns(Listing table, LabelChoice choice) {
+record LabelColumns(FileListing table, LabelChoice choice) {
   /** Names of class columns, the most telling ones first. */
   private static final List<String> CLASS_COLUMNS =
       List.of(
@@ -74,12 +74,10 @@ record LabelColumns(Listing table, LabelChoice choice) {
   private static List<TagSurvey> number(List<TagSurvey> quantities) {
     if (quantities.size() > 1) {
       List<String> names = quantities.stream().map(TagSurvey::column).toList();
-      throw DatasetErrors.missingOption(
-              "label",
-              "Which column has the number to predict: %s? Name it with the option label (--label)."
-                  .formatted(Words.some(names, MAX_NAMED)),
-              names)
-          .withReason(ReasonCode.CLASSES_UNCLEAR);
+      throw DatasetErrors.unclearLabel(
+          "Which column has the number to predict: %s? Name it with the option label (--label)."
+              .formatted(Words.some(names, MAX_NAMED)),
+          names);
     }
     return quantities;
   }

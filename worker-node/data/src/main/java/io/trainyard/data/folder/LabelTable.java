@@ -8,8 +8,8 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.StagedTags;
@@ -34,7 +34,7 @@ final class LabelTable {
   private static final int FEWEST_PLACEHOLDERS = 10;
 
   private final ListedValues<String> labels;
-  private final Listing first;
+  private final FileListing first;
   private final LabelChoice choice;
   private final List<TagSurvey> columns;
   private final boolean flags;
@@ -42,7 +42,8 @@ final class LabelTable {
   private Optional<TagLabel> tags;
   private Optional<String> listedTwice = Optional.empty();
 
-  private LabelTable(Listing first, List<TagSurvey> columns, LabelChoice choice, FileNames files) {
+  private LabelTable(
+      FileListing first, List<TagSurvey> columns, LabelChoice choice, FileNames files) {
     this.labels = new ListedValues<>(files);
     this.first = first;
     this.choice = choice;
@@ -64,9 +65,9 @@ final class LabelTable {
    * @throws TrainyardException INVALID_DATASET if tables list the files, but the choice fits none
    */
   static Optional<LabelTable> read(
-      List<Listing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed)
+      List<FileListing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed)
       throws IOException {
-    for (Listing table : tables) {
+    for (FileListing table : tables) {
       List<TagSurvey> columns = new LabelColumns(table, choice).find(needed);
       LabelTable read = columns.isEmpty() ? null : new LabelTable(table, columns, choice, files);
       // A table of sizes, dates or keywords may lie beside files that have classes.
@@ -85,8 +86,8 @@ final class LabelTable {
     return columns.get(0);
   }
 
-  private void addAll(List<Listing> tables, FileNames files) throws IOException {
-    for (Listing table : tables) {
+  private void addAll(List<FileListing> tables, FileNames files) throws IOException {
+    for (FileListing table : tables) {
       if (table == first || (table.find(column().column()) >= 0 && !hasPlaceholders(table))) {
         add(table);
       }
@@ -107,7 +108,7 @@ final class LabelTable {
   }
 
   /** The table of a test may have the columns of the labels, but empty or with one value. */
-  private boolean hasPlaceholders(Listing table) throws IOException {
+  private boolean hasPlaceholders(FileListing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
     Set<String> some = new HashSet<>();
     table
@@ -121,7 +122,7 @@ final class LabelTable {
     return some.size() < 2 && (some.contains("") || table.size() >= FEWEST_PLACEHOLDERS);
   }
 
-  private void add(Listing table) throws IOException {
+  private void add(FileListing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
     Map<String, String> own = labels.of(table);
     table
@@ -142,7 +143,7 @@ final class LabelTable {
   }
 
   /** Gives joined tags, a class or the text of a number; empty for a gap. */
-  private Function<List<String>, String> reader(Listing table) {
+  private Function<List<String>, String> reader(FileListing table) {
     if (flags) {
       return FlagColumns.reader(columns, table.rows().columns());
     }
@@ -211,7 +212,7 @@ final class LabelTable {
   }
 
   /** The label of a row's file; empty if it has none. */
-  Optional<String> of(Listing table, List<String> row) {
+  Optional<String> of(FileListing table, List<String> row) {
     return labels.tables().contains(table)
         ? Optional.ofNullable(labels.of(table).get(table.nameIn(row)))
         : Optional.empty();
@@ -222,8 +223,8 @@ final class LabelTable {
     if (byFolder.className().isPresent() && !choice.asksForTable() && !numbers) {
       return byFolder;
     }
-    DestinationSplit split = byFolder.split();
-    boolean open = split == DestinationSplit.TRAINING && first.split().equals(Optional.of(split));
+    Split split = byFolder.split();
+    boolean open = split == Split.TRAINING && first.split().equals(Optional.of(split));
     return labels
         .find(file, split)
         .filter(found -> tags.isPresent() || !found.value().isEmpty())

@@ -5,33 +5,25 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one kind in an untrusted zip archive, with their splits and labels. Not thread-safe.
+ *
+ * @param zip opens the entries; the caller limits how much they unpack to
+ * @param test whether it has the test files
  */
-public final class LabelledArchive implements AutoCloseable {
-  private final UntrustedZipFile zip;
-  private final FileKind kind;
-  private final FilePlaces places;
-
-  private final boolean test;
-
-  private LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces places, boolean test) {
-    this.test = test;
-    this.zip = zip;
-    this.kind = kind;
-    this.places = places;
-  }
+public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces places, boolean test)
+    implements AutoCloseable {
 
   /** Receives files one after the other. */
   public interface Visitor {
@@ -53,22 +45,14 @@ public final class LabelledArchive implements AutoCloseable {
       @Nullable Collection<String> knownClasses,
       LabelChoice label)
       throws IOException {
-    UntrustedZipFile zip = UntrustedZipFile.open(file);
-    try {
-      FolderLayout layout =
-          new FolderLayout(knownClasses == null ? List.of() : knownClasses, label.classLevel());
-      boolean test = knownClasses != null;
-      return new LabelledArchive(
-          zip, kind, new FilePlaces(zip, folder, kind, layout, label, test), test);
-    } catch (IOException | RuntimeException e) {
-      zip.close();
-      throw e;
-    }
-  }
 
-  /** Opens the entries. The caller limits how much they unpack to. */
-  public UntrustedZipFile zip() {
-    return zip;
+    FolderLayout layout =
+        new FolderLayout(knownClasses == null ? List.of() : knownClasses, label.classLevel());
+    boolean test = knownClasses != null;
+    UntrustedZipFile zip = UntrustedZipFile.open(file);
+    FilePlaces places =
+        CloseOnFailure.get(zip, () -> new FilePlaces(zip, folder, kind, layout, label, test));
+    return new LabelledArchive(zip, kind, places, test);
   }
 
   /**
@@ -77,13 +61,8 @@ public final class LabelledArchive implements AutoCloseable {
    * @return sentences about where the labels come from and what was left out
    */
   public List<String> forEach(Visitor visitor) throws IOException {
-    LeftOutFiles others =
-        new LeftOutFiles(
-            "file that is no " + kind.one() + " was",
-            "files that are no " + kind.several() + " were");
-    LeftOutFiles withoutClass =
-        new LeftOutFiles(
-            kind.one() + " without a class was", kind.several() + " without a class were");
+    LeftOutFiles others = new LeftOutFiles();
+    LeftOutFiles withoutClass = new LeftOutFiles();
     zip.forEach(
         (path, entry) -> {
           SplitAndClass place = kind.counts(path) ? places.find(path) : null;
@@ -96,7 +75,7 @@ public final class LabelledArchive implements AutoCloseable {
           } else if (test) {
             visitor.visit(
                 ArchivePath.parse(zip.file().name() + "/" + path.whole()),
-                new SplitAndClass(DestinationSplit.TEST, place.className(), place.group()),
+                new SplitAndClass(Split.TEST, place.className(), place.group()),
                 entry);
           } else {
             visitor.visit(path, place, entry);
@@ -105,15 +84,18 @@ public final class LabelledArchive implements AutoCloseable {
     List<String> notes = new ArrayList<>();
     zip.note().ifPresent(notes::add);
     notes.addAll(places.notes());
-    Stream.of(withoutClass, others)
-        .filter(files -> files.count() > 0)
-        .map(LeftOutFiles::words)
-        .forEach(notes::add);
+    addNote(withoutClass, "%s without a class", "%s without a class", notes);
+    addNote(others, "file that is no %s", "files that are no %s", notes);
     return notes;
   }
 
-  FilePlaces places() {
-    return places;
+  private void addNote(LeftOutFiles files, String one, String several, List<String> notes) {
+    if (files.count() > 0) {
+      notes.add(
+          files.words(
+              String.format(one + " was left out", kind.one()),
+              String.format(several + " were left out", kind.several())));
+    }
   }
 
   public boolean hasClassFolders() {

@@ -5,9 +5,9 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.leak.RepeatedIds;
 import io.trainyard.data.tags.TagSurvey;
@@ -44,7 +44,7 @@ record ListedGroups(
    * @param test whether the column was found in the training archive, so that tables may lack it
    */
   static ListedGroups of(
-      List<Listing> tables,
+      List<FileListing> tables,
       @Nullable LabelTable labels,
       Function<String, Optional<String>> classOf,
       FileNames files,
@@ -69,10 +69,13 @@ record ListedGroups(
   }
 
   private static ListedGroups read(
-      List<Listing> tables, FileNames files, @Nullable String column, Optional<DataWarning> warning)
+      List<FileListing> tables,
+      FileNames files,
+      @Nullable String column,
+      Optional<DataWarning> warning)
       throws IOException {
     ListedValues<Long> groups = new ListedValues<>(files);
-    for (Listing table : tables) {
+    for (FileListing table : tables) {
       int at = column == null ? -1 : table.find(column);
       if (at >= 0) {
         table
@@ -84,7 +87,7 @@ record ListedGroups(
   }
 
   private static Optional<RepeatedIds> detected(
-      Listing table, @Nullable LabelTable labels, Function<String, Optional<String>> classOf)
+      FileListing table, @Nullable LabelTable labels, Function<String, Optional<String>> classOf)
       throws IOException {
     boolean numbers = labels != null && labels.numberName().isPresent();
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
@@ -131,13 +134,13 @@ record ListedGroups(
   }
 
   /** Sizes and durations are no ids, however well they agree with the label. */
-  private static boolean mayHaveIds(TagSurvey column, Listing table) {
+  private static boolean mayHaveIds(TagSurvey column, FileListing table) {
     return IdName.of(column.column()) != IdName.OTHER
         || column.column().matches("(?i).*(file|source|src|record|video|clip|study|case|group).*")
         || !table.rows().numberColumns().contains(column.column());
   }
 
-  long of(ArchivePath file, DestinationSplit split) {
+  long of(ArchivePath file, Split split) {
     return groups.find(file, split).map(ListedValues.Found::value).orElse(0L);
   }
 }

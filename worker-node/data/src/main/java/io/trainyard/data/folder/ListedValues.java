@@ -2,7 +2,7 @@ package io.trainyard.data.folder;
 
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,22 +16,22 @@ final class ListedValues<T> {
   /** From so many namesakes on, each split counts its files anew. */
   private static final int NUMBERED_ANEW = 3;
 
-  private final Map<Listing, Map<String, T>> byTable = new LinkedHashMap<>();
+  private final Map<FileListing, Map<String, T>> byTable = new LinkedHashMap<>();
   private final FileNames files;
 
   /** A value, and the table that has it. */
-  record Found<T>(Listing table, T value) {}
+  record Found<T>(FileListing table, T value) {}
 
   ListedValues(FileNames files) {
     this.files = files;
   }
 
   /** By the name of a file; the caller fills it. */
-  Map<String, T> of(Listing table) {
+  Map<String, T> of(FileListing table) {
     return byTable.computeIfAbsent(table, first -> new HashMap<>());
   }
 
-  Set<Listing> tables() {
+  Set<FileListing> tables() {
     return byTable.keySet();
   }
 
@@ -40,7 +40,7 @@ final class ListedValues<T> {
   }
 
   /** The first table that lists the file decides. */
-  Optional<Found<T>> find(ArchivePath file, DestinationSplit split) {
+  Optional<Found<T>> find(ArchivePath file, Split split) {
     return tables().stream()
         .flatMap(
             table ->
@@ -53,10 +53,10 @@ final class ListedValues<T> {
   }
 
   /** Of namesakes, a table means those of its own split, unless a path names another one. */
-  private boolean means(Listing table, String name, DestinationSplit split) {
+  private boolean means(FileListing table, String name, Split split) {
     return SplitName.of(name.substring(0, name.lastIndexOf('/') + 1))
             .or(table::split)
-            .orElse(files.namesakes() < NUMBERED_ANEW ? split : DestinationSplit.TRAINING)
+            .orElse(files.namesakes() < NUMBERED_ANEW ? split : Split.TRAINING)
         == split;
   }
 }

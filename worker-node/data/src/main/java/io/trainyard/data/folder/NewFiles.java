@@ -10,6 +10,7 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
@@ -18,7 +19,6 @@ import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.UnpackedSizeLimit;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.tags.TagSurvey;
 import java.io.EOFException;
 import java.io.IOException;
@@ -144,18 +144,14 @@ public final class NewFiles {
     FileNames names = new FileNames(files.size());
     files
         .keySet()
-        .forEach(
-            path ->
-                names.add(path, new SplitAndClass(DestinationSplit.TEST, Optional.empty()), kind));
-    try (Listings tables = Listings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
+        .forEach(path -> names.add(path, new SplitAndClass(Split.TEST, Optional.empty()), kind));
+    try (FileListings tables = FileListings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
       // Saved answers list the files, too.
-      List<Listing> all =
+      List<FileListing> all =
           tables.ofFiles().stream().filter(one -> one.find("prediction") < 0).toList();
-      Optional<Listing> chosen =
+      Optional<FileListing> chosen =
           all.stream()
-              .min(
-                  Comparator.comparing(
-                      one -> !one.split().equals(Optional.of(DestinationSplit.TEST))));
+              .min(Comparator.comparing(one -> !one.split().equals(Optional.of(Split.TEST))));
       if (chosen.isPresent()) {
         answer(chosen.get(), all, own, answerer);
       }
@@ -163,7 +159,7 @@ public final class NewFiles {
     }
   }
 
-  private void answer(Listing table, List<Listing> all, List<String> own, Answerer answerer)
+  private void answer(FileListing table, List<FileListing> all, List<String> own, Answerer answerer)
       throws IOException {
     int[] kept = IntStream.range(0, own.size()).filter(at -> table.find(own.get(at)) < 0).toArray();
     UnaryOperator<List<String>> added = cells -> IntStream.of(kept).mapToObj(cells::get).toList();
@@ -187,7 +183,7 @@ public final class NewFiles {
                     cells -> joined(row, added.apply(cells)));
               }
             });
-    for (Listing other :
+    for (FileListing other :
         all.stream().filter(one -> one.equals(table) || isTrainingBeside(one, table)).toList()) {
       Map<String, ArchivePath> its = named(other);
       other.rows().forEach(row -> unlisted.remove(its.get(other.nameIn(row))));
@@ -202,13 +198,13 @@ public final class NewFiles {
   }
 
   /** The folder of a competition also has the files to learn from, which nobody asks about. */
-  private static boolean isTrainingBeside(Listing other, Listing asked) {
-    return asked.split().equals(Optional.of(DestinationSplit.TEST))
-        && other.split().filter(split -> split != DestinationSplit.TEST).isPresent();
+  private static boolean isTrainingBeside(FileListing other, FileListing asked) {
+    return asked.split().equals(Optional.of(Split.TEST))
+        && other.split().filter(split -> split != Split.TEST).isPresent();
   }
 
   /** Of train/1.jpg and test/1.jpg, test.csv means the second. */
-  private Map<String, ArchivePath> named(Listing table) {
+  private Map<String, ArchivePath> named(FileListing table) {
     Map<String, ArchivePath> named = new HashMap<>();
     for (ArchivePath file : files.keySet()) {
       boolean ofSplit =
@@ -221,7 +217,7 @@ public final class NewFiles {
     return named;
   }
 
-  private ItemSink.@Nullable LabelColumn labelColumn(Listing table) {
+  private ItemSink.@Nullable LabelColumn labelColumn(FileListing table) {
     return new LabelColumns(table, LabelChoice.DETECTED)
         .classes(/* needed= */ true)
         .or(() -> table.columns().stream().filter(TagSurvey::hasUsualName).findFirst())

@@ -3,6 +3,7 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -25,6 +26,9 @@ public final class ClosedTimes {
   private static final int FEWEST_WEEKS = 2;
   private static final int FEWEST_SHUT = 8;
 
+  /** Only where open times have so few gaps does a rare row leave its time closed. */
+  private static final double FEW_GAPS = 0.2;
+
   private ClosedTimes() {}
 
   /** Tells by its index whether a time is closed for this series. */
@@ -44,10 +48,10 @@ public final class ClosedTimes {
     LongPredicate marked = time -> series.inputAt(input, time) == flag;
     long[] times = LongStream.range(series.first(), series.end()).filter(marked).toArray();
     long zeros = LongStream.of(times).filter(time -> series.valueAt(time) == 0).count();
-    boolean shut =
-        zeros >= FEWEST_SHUT
-            && LongStream.of(times).noneMatch(time -> Math.abs(series.valueAt(time)) > 0)
-            && 2 * zeros > series.known().filter(value -> value == 0).count();
+    boolean neverOther = LongStream.of(times).noneMatch(time -> Math.abs(series.valueAt(time)) > 0);
+    boolean explainsZeros =
+        Shares.isMost(zeros, series.known().filter(value -> value == 0).count());
+    boolean shut = zeros >= FEWEST_SHUT && neverOther && explainsZeros;
     return time -> shut && marked.test(time);
   }
 
@@ -96,7 +100,7 @@ public final class ClosedTimes {
         at ->
             IntStream.range(0, 7).allMatch(day -> rare.test((at + day * week / 7) % week)) ? 7 : 1;
     return IntStream.range(0, week)
-        .filter(at -> rare.test(at) && (values[at] == 0 || empty < 0.2))
+        .filter(at -> rare.test(at) && (values[at] == 0 || empty < FEW_GAPS))
         .filter(at -> Math.pow(empty, (double) times[at] * days.applyAsInt(at)) < CHANCE)
         .boxed()
         .toList();

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -35,8 +36,8 @@ public record EndedSeries(long end, int late, boolean zeros) {
     long end = ends[zeros ? ends.length - 1 : ends.length * 4 / 5];
     int late = Math.max(3, Math.min(horizon, Horizons.usual(step, Integer.MAX_VALUE)));
     long together = LongStream.of(ends).filter(one -> Math.abs(one - end) < late).count();
-    return new EndedSeries(
-        end, zeros || 5 * together >= ends.length ? late : Integer.MAX_VALUE, zeros);
+    boolean commonEnd = zeros || Shares.reaches(together, ends.length, 20);
+    return new EndedSeries(end, commonEnd ? late : Integer.MAX_VALUE, zeros);
   }
 
   boolean hasEnded(Series series) {
@@ -46,7 +47,9 @@ public record EndedSeries(long end, int late, boolean zeros) {
       pause = Float.isNaN(value) || (zeros && value == 0) ? pause + 1 : 0;
       longest = Math.max(longest, pause);
     }
-    return end - series.end() >= Math.max(Math.max(late, zeros ? PAUSE : 0), 3L * longest);
+    long silent = end - series.end();
+    boolean beyondOwnPauses = silent >= 3L * longest;
+    return silent >= late && beyondOwnPauses && (!zeros || silent >= PAUSE);
   }
 
   /** A series that only pauses goes on to the end of the others. */

@@ -9,6 +9,8 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
@@ -94,7 +96,7 @@ public record ForecastColumns(
   /** Whether the first rows share their steps, as receipts do. */
   private static boolean isCrowded(TableHead head, ToDoubleFunction<Row> time) throws IOException {
     DoubleStream.Builder found = DoubleStream.builder();
-    try (DataRows rows = head.table().rows((line, cells) -> {})) {
+    try (DataRows rows = head.table().rows().open()) {
       Row row = new Row();
       for (int i = 0; i < head.rows().size() && rows.read(row); i++) {
         found.add(time.applyAsDouble(row));
@@ -102,13 +104,14 @@ public record ForecastColumns(
     }
     double[] times =
         found.build().filter(one -> Math.abs(one) < Observations.LATEST).sorted().toArray();
-    // Plain numbers, such as years, lie within the first days of 1970.
-    if (times.length == 0 || Math.abs(times[times.length - 1]) < 1e6) {
+
+    if (times.length == 0 || TimeCells.isPlainNumber(times[times.length - 1])) {
       return false;
     }
     TimeStep step =
         new StepDetection(List.of(DoubleStream.of(times).distinct().toArray())).ofDates();
-    return DoubleStream.of(times).mapToLong(step::indexOf).distinct().count() < 0.9 * times.length;
+    long steps = DoubleStream.of(times).mapToLong(step::indexOf).distinct().count();
+    return !Shares.isNearlyAll(steps, times.length);
   }
 
   static ToDoubleFunction<Row> times(List<TableColumn> time, NumericColumnFormat format) {
@@ -144,9 +147,8 @@ public record ForecastColumns(
   /** Without those that the user has left out, and those that only number the rows. */
   static List<TableColumn> wanted(TableHead head, UploadOptions options) {
     List<TableColumn> leftOut =
-        options.columnUses().entrySet().stream()
-            .filter(use -> use.getValue() == ColumnUse.LEFT_OUT)
-            .map(use -> named(head, "columnUses", use.getKey()))
+        AskedColumns.withUse(options, ColumnUse.LEFT_OUT)
+            .map(name -> named(head, "columnUses", name))
             .toList();
     return head.columns().stream()
         .filter(column -> !leftOut.contains(column) && !TableHead.isEmpty(column))
@@ -183,7 +185,7 @@ public record ForecastColumns(
                 .filter(column -> column.use() == ColumnUse.NUMBER && !time.contains(column))
                 .toList());
     if (countable) {
-      boolean counter = numbers.removeIf(column -> LabelName.isCounter(head, column));
+      boolean counter = numbers.removeIf(column -> LabelNameMeaning.isCounter(head, column));
       if (numbers.isEmpty() && (counter || asked == null)) {
         return null;
       }
@@ -197,7 +199,7 @@ public record ForecastColumns(
     if (numbers.size() > 1) {
       List<String> names = numbers.stream().map(TableColumn::name).toList();
       CodedReason why = CodedReason.of(ReasonCode.FORECAST_WHICH_LABEL, Words.some(names, 10));
-      throw DatasetErrors.missingOption("label", why.sentence(), names)
+      throw DatasetErrors.unclearLabel(why.sentence(), names)
           .withReason(ReasonCode.FORECAST_WHICH_LABEL, Words.some(names, 10));
     }
     return numbers.stream()

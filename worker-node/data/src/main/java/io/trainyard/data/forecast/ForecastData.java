@@ -6,8 +6,6 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.kind.DatasetKind;
@@ -18,6 +16,7 @@ import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.kind.StoredItem;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -109,16 +108,10 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
       public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink to) {
         throw needsTable();
       }
-
-      @Override
-      public List<String> notes() {
-        return List.of();
-      }
     };
   }
 
   private static TrainyardException needsTable() {
-    return TrainyardException.of(
-        ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.FORECAST_NEEDS_TABLE));
+    return DatasetErrors.invalidItem(ReasonCode.FORECAST_NEEDS_TABLE);
   }
 }

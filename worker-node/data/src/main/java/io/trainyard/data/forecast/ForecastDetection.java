@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.forecast.reshape.TableForms;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
@@ -117,9 +118,10 @@ public final class ForecastDetection {
     long steps = step.indexOf(times[times.length - 1]) - step.indexOf(times[0]) + 1;
     int horizon = Horizons.usual(step, steps);
     Map<String, String> proposed = Map.of("horizon", Integer.toString(horizon), "label", label);
-    return 10L * times.length < 9 * steps
-        ? Optional.empty()
-        : Optional.of(
-            DataWarning.of(ImportNote.LOOKS_LIKE_FORECAST, proposed, time, horizon, step.word()));
+    boolean regular = Shares.isNearlyAll(times.length, steps);
+    return regular
+        ? Optional.of(
+            DataWarning.of(ImportNote.LOOKS_LIKE_FORECAST, proposed, time, horizon, step.word()))
+        : Optional.empty();
   }
 }

@@ -15,7 +15,6 @@ import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableHead;
-import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,16 +56,15 @@ public final class ForecastReader {
     }
     rows.dropStrayTimes();
     StepDetection detection = new StepDetection(rows.timesOfSeries());
-    TimeStep step =
-        TimeCells.isNumber(columns.timeFormat()) ? ofNumbers(detection) : detection.ofDates();
+    TimeStep step = columns.timeFormat().isNumber() ? ofNumbers(detection) : detection.ofDates();
     SeriesGrid own = new SeriesGrid(rows, step);
     ReadingDetection guess =
-        new ReadingDetection(rows, own, LabelName.of(columns.labelName()), asked());
+        new ReadingDetection(rows, own, LabelNameMeaning.of(columns.labelName()), asked());
     TimeStep wanted = guess.step(detection);
     SeriesGrid grid = wanted.equals(step) ? own : new SeriesGrid(rows, wanted);
     int far = Objects.requireNonNullElse(options.series().horizon(), Integer.MAX_VALUE);
     SeriesReading reading = guess.reading(grid);
-    ParsedDataset dataset = dataset(grid, MadeSeries.of(grid, reading, far, one -> one));
+    ParsedDataset dataset = dataset(grid, ResampledSeries.of(grid, reading, far, one -> one));
     return grid != own && guess.sumsUnequalParts(reading)
         ? dataset.with(DataWarning.of(ImportNote.FORECAST_UNEVEN, Map.of("combine", "mean")))
         : dataset;
@@ -81,7 +79,7 @@ public final class ForecastReader {
             given.every(), Combine.COUNT, given.missing(), given.holidays(), given.keepPartial());
   }
 
-  private ParsedDataset dataset(SeriesGrid grid, MadeSeries made) {
+  private ParsedDataset dataset(SeriesGrid grid, ResampledSeries made) {
     TimeStep step = grid.step();
     ForecastSource source = source(grid, made.reading());
     List<Series> all = made.series().stream().filter(Series::hasValue).toList();
@@ -90,8 +88,9 @@ public final class ForecastReader {
     int stored = storedSteps(all, source, horizon);
     List<Series> kept =
         all.stream().map(one -> one.before(one.end(), source, horizon, stored)).toList();
-    Examples examples =
-        Examples.of(all, source, step, horizon, cutoff(current, all, kept, horizon, stored));
+    ForecastExamples examples =
+        ForecastExamples.of(
+            all, source, step, horizon, cutoff(current, all, kept, horizon, stored));
     ForecastPreparation preparation =
         examples.preparation(kept.stream().map(Series::stored).toList());
     List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
@@ -144,7 +143,7 @@ public final class ForecastReader {
 
   /** One large sale among small ones is no gap, as it would be among the inputs of a table. */
   static Observations.Cell labelCell(TableColumn label) {
-    return InputColumns.cell(ListingColumns.asNumberLabel(label), null);
+    return InputColumns.cell(label.asNumberLabel(), null);
   }
 
   private ForecastSource source(SeriesGrid grid, SeriesReading reading) {

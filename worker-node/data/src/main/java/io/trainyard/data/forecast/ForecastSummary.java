@@ -14,9 +14,9 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.column.ColumnPreviews;
-import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, List<Series> series) {
   private static final int NAMED = 10;
 
-  ParsedDataset dataset(Examples examples, List<String> aboutValues, List<DataWarning> guesses) {
+  ParsedDataset dataset(
+      ForecastExamples examples, List<String> aboutValues, List<DataWarning> guesses) {
     ForecastData data = new ForecastData(forecast);
     SplitAssignment splits = examples.splits();
     long tested = splits.size(Split.TEST);
@@ -131,9 +132,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
             .filter(named)
             .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
             .toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(note.sentence(Words.some(names, NAMED)));
+    return NamingNotes.of(note, names, NAMED);
   }
 
   private Optional<String> columnNote(ImportNote note, boolean known) {
@@ -144,7 +143,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
 
   private ColumnPreview preview(TableColumn column) {
     if (column.equals(columns.label())) {
-      return ColumnPreviews.of(ListingColumns.asNumberLabel(column));
+      return ColumnPreviews.of(column.asNumberLabel());
     }
     boolean used =
         columns.time().contains(column)

@@ -61,13 +61,20 @@ final class Horizons {
             .toArray();
     long end = ends[ends.length / 2];
     long steps = all.stream().mapToLong(one -> end - one.first()).max().orElseThrow();
-    long wanted =
-        Math.max(
-            (long) horizon * (all.size() <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY),
-            FEWEST_TESTED / all.size());
-    return end
-        - Math.min(
-            Math.min(wanted, Math.max(horizon, stored / 2)),
-            Math.max(Math.min(horizon, steps / 3), steps / 5));
+    long tested = Math.min(wantedSteps(all.size(), horizon), sparedSteps(steps, horizon));
+    long testableWithPast = Math.max(horizon, stored / 2);
+    return end - Math.min(tested, testableWithPast);
+  }
+
+  /** Enough for a certain verdict, also with a short horizon. */
+  private static long wantedSteps(int series, int horizon) {
+    long backtests = series <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY;
+    return Math.max(backtests * horizon, FEWEST_TESTED / series);
+  }
+
+  /** What training can do without: a fifth of the history, or up to a third for a whole horizon. */
+  private static long sparedSteps(long history, int horizon) {
+    long forOneBacktest = Math.min(horizon, history / 3);
+    return Math.max(history / 5, forOneBacktest);
   }
 }

@@ -28,6 +28,7 @@ final class IdDetection {
   private static final int MAX_ROWS = 3 * Observations.MAX_SERIES;
   private static final int MAX_CANDIDATES = 8;
   private static final int MAX_COLUMNS = 3;
+  private static final int ROUND_SECONDS = 5 * 60;
 
   /** The change to winter time repeats an hour, and people repeat a row. */
   private static final double UNIQUE = 0.95;
@@ -64,14 +65,12 @@ final class IdDetection {
       return List.of();
     }
     List<IdDetection> samples = RANKS.stream().map(IdDetection::new).toList();
-    try (DataRows all = head.table().rows((line, cells) -> {})) {
-      for (Row row = new Row(); all.read(row); ) {
-        double at = time.applyAsDouble(row);
-        for (IdDetection sample : samples) {
-          sample.offer(at, row, candidates);
-        }
-      }
-    }
+    DataRows.Source all = head.table().rows();
+    all.forEach(
+        row -> {
+          double at = time.applyAsDouble(row);
+          samples.forEach(sample -> sample.offer(at, row, candidates));
+        });
     return samples.stream()
         .map(sample -> chosen(sample.fewest(candidates.size()), candidates))
         .max(Comparator.comparingInt(List::size))
@@ -91,7 +90,7 @@ final class IdDetection {
         .add(candidates.stream().map(one -> row.cell(one.index()).toString().strip()).toList());
     rows++;
     wholeDays &= time % TimeStep.DAY_SECONDS == 0;
-    roundTimes &= time % 300 == 0 || Math.abs(time) < 1e6;
+    roundTimes &= time % ROUND_SECONDS == 0 || TimeCells.isPlainNumber(time);
     if (rowsByRank.size() > TIMES || rows > MAX_ROWS) {
       rankLimit = rowsByRank.lastKey();
       rows -= rowsByRank.pollLastEntry().getValue().size();
@@ -122,13 +121,15 @@ final class IdDetection {
     int mostSeries = 3 * times.stream().mapToInt(List::size).max().orElse(1) / 2;
     long series = distinct(set, times.stream().flatMap(List::stream)).count();
     // Receipts share a second or a minute by chance; sensors that do so all have a row there.
-    if (!roundTimes && rows < 0.7 * series * times.size()) {
+    boolean sparse = rows < 0.7 * series * times.size();
+    if (!roundTimes && sparse) {
       return false;
     }
     // Slow products have rows on few days, but never two on one, as chance would give receipts.
     long pairs = times.stream().mapToLong(one -> one.size() * (one.size() - 1L) / 2).sum();
-    return series <= mostSeries
-        || (wholeDays && repeated == 0 && 3 * series <= rows && pairs >= 5 * series);
+    boolean recur = 3 * series <= rows;
+    boolean chanceWouldRepeat = pairs >= 5 * series;
+    return series <= mostSeries || (wholeDays && repeated == 0 && recur && chanceWouldRepeat);
   }
 
   private static Stream<List<String>> distinct(int set, Stream<List<String>> rows) {

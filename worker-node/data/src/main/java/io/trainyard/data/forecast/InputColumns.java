@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ListingColumns;
@@ -41,8 +42,8 @@ final class InputColumns {
               || column.equals(columns.label())
               || columns.ids().contains(column)
               || columns.label() == null
-              || (LabelName.of(column.name()) != LabelName.OTHER
-                  && LabelName.isCounter(head, column)
+              || (LabelNameMeaning.of(column.name()) != LabelNameMeaning.OTHER
+                  && LabelNameMeaning.isCounter(head, column)
                   && column.use() == ColumnUse.NUMBER);
       if (!taken && all.size() + own.size() <= room) {
         all.addAll(own);
@@ -98,7 +99,7 @@ final class InputColumns {
               .mapToDouble(row -> rows.input(input, row))
               .filter(number -> one.word() == null ? !Double.isNaN(number) : number > 0)
               .count();
-      if (one.word() == null ? 2 * filled > future.length : filled > 0) {
+      if (one.word() == null ? Shares.isMost(filled, future.length) : filled > 0) {
         known.add(one.column().name());
       }
     }

@@ -1,17 +1,16 @@
 package io.trainyard.data.forecast;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.data.forecast.reshape.TableForms;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
@@ -51,9 +50,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
       Observations rows = Observations.read(table, layout(model.source(), table));
       if (rows.rows() == 0) {
         String example = model.step().text(own.get(0).end());
-        throw TrainyardException.of(
-            ErrorCode.INVALID_ITEM,
-            CodedReason.of(ReasonCode.FORECAST_NO_TIMES, file.name(), example));
+        throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_TIMES, file.name(), example);
       }
       SeriesGrid grid = new SeriesGrid(rows, model.step());
       Map<List<String>, Series> byId =
@@ -65,7 +62,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
       if (source.reading() == null) {
         return checked(model, asReleased(grid, source.sums(), withPast, byId.keySet()), notes);
       }
-      MadeSeries made = MadeSeries.of(grid, source.reading(), model.horizon(), withPast);
+      ResampledSeries made = ResampledSeries.of(grid, source.reading(), model.horizon(), withPast);
       made.warnings(grid, source.label()).stream()
           .filter(
               warning ->
@@ -142,9 +139,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
   }
 
   private static TrainyardException missing(ProfiledTable table, String name) {
-    return TrainyardException.of(
-        ErrorCode.INVALID_ITEM,
-        CodedReason.of(ReasonCode.FORECAST_COLUMN_MISSING, table.text().name(), name));
+    return DatasetErrors.invalidItem(ReasonCode.FORECAST_COLUMN_MISSING, table.text().name(), name);
   }
 
   private static NewerHistory checked(
@@ -152,16 +147,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     List<String> notes = new ArrayList<>(aboutRows);
     List<Series> usable = all.stream().filter(Series::hasValue).toList();
     if (usable.isEmpty()) {
-      throw TrainyardException.of(
-          ErrorCode.INVALID_ITEM,
-          CodedReason.of(ReasonCode.FORECAST_NO_VALUES, model.source().label()));
+      throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_VALUES, model.source().label());
     }
     List<Series> current = EndedSeries.current(usable, model);
     notes.addAll(ForecastSummary.aboutSeries(all, current));
-    List<String> unplanned = unplanned(model, current);
-    if (!unplanned.isEmpty()) {
-      notes.add(ImportNote.FORECAST_INPUTS_MISSING.sentence(Words.some(unplanned, NAMED)));
-    }
+    NamingNotes.of(ImportNote.FORECAST_INPUTS_MISSING, unplanned(model, current), NAMED)
+        .ifPresent(notes::add);
     return new NewerHistory(current, notes);
   }
 

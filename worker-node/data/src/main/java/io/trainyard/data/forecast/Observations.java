@@ -75,14 +75,14 @@ final class Observations {
       throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
     }
     Observations all = new Observations((int) capacity, layout.inputs().size());
-    try (DataRows rows = table.rows((line, cells) -> all.skipped++)) {
-      for (Row row = new Row(); rows.read(row); ) {
-        all.add(row, layout);
-        if (all.ids.size() > MAX_SERIES) {
-          throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
-        }
-      }
-    }
+    DataRows.Source rows = table.rowsAnd((line, cells) -> all.skipped++);
+    rows.forEach(
+        row -> {
+          all.add(row, layout);
+          if (all.ids.size() > MAX_SERIES) {
+            throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
+          }
+        });
     return all;
   }
 

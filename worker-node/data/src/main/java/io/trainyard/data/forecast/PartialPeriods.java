@@ -3,6 +3,7 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.forecast.TimeStep.Unit;
+import io.trainyard.data.detection.Shares;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -21,6 +22,12 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
 
   private static final Set<String> LONG_STEPS = Set.of("week", "month", "quarter", "year");
   private static final int COMPARED = 120;
+
+  /** On a logarithmic scale. */
+  private static final double LEAST_FALL = 0.2;
+
+  /** Times the 95th percentile of the earlier changes. */
+  private static final double UNUSUAL = 2.5;
 
   /** Null if the times of the rows say no more than their period. */
   static SeriesReading.@Nullable Parts parts(Observations rows, TimeStep own, TimeStep step) {
@@ -94,13 +101,13 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
             .filter(Double::isFinite)
             .sorted()
             .toArray();
-    if (usual.length < Horizons.FEWEST_VALUES || 4 * falling < 3L * present.size()) {
+    if (usual.length < Horizons.FEWEST_VALUES || !Shares.reaches(falling, present.size(), 75)) {
       return false;
     }
-    double limit = Math.max(0.2, 2.5 * usual[usual.length * 19 / 20]);
-    return change(present, last) < -0.2
-        && surprise.applyAsDouble(last) < -limit
-        && surprise.applyAsDouble(last - 1) > -limit / 2;
+    double limit = Math.max(LEAST_FALL, UNUSUAL * usual[usual.length * 19 / 20]);
+    boolean fallsNow = change(present, last) < -LEAST_FALL && surprise.applyAsDouble(last) < -limit;
+    boolean fellBefore = !(surprise.applyAsDouble(last - 1) > -limit / 2);
+    return fallsNow && !fellBefore;
   }
 
   /** The logarithm of the factor by which the total grew; NaN without values. */

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,8 @@ import java.util.stream.DoubleStream;
  *
  * @param own the rows at the step that their times have
  */
-record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, ReadingOptions asked) {
+record ReadingDetection(
+    Observations rows, SeriesGrid own, LabelNameMeaning name, ReadingOptions asked) {
   /** A level changes by less than this share from row to row. */
   private static final double SMOOTH = 0.03;
 
@@ -27,8 +29,9 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
   boolean events() {
     long filled = own.steps(values -> values > 0);
     long repeated = own.steps(values -> values > 1);
-    return 4 * repeated > filled
-        || (repeated > 2 + filled / 50 && 2 * own.steps(values -> values == 0) > filled);
+    boolean beyondClockChanges = repeated > 2 + filled / 50;
+    boolean manyEmpty = Shares.isMost(own.steps(values -> values == 0), filled);
+    return Shares.exceeds(repeated, filled, 25) || (beyondClockChanges && manyEmpty);
   }
 
   /** Events that are so dense that most minutes have one are still gathered by day. */
@@ -77,7 +80,7 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
 
   /** The same number of rows at each time are those of several items, not a log of one. */
   private boolean isStockOfItems() {
-    return name == LabelName.STOCK
+    return name == LabelNameMeaning.STOCK
         && asked.every() == null
         && events()
         && !own.rowsVary()
@@ -97,7 +100,8 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
       sizes += Double.isNaN(change) ? 0 : Math.abs(rows.value(row));
       negative += rows.value(row) < 0 ? 1 : 0;
     }
-    return (changes > 0 && changes < SMOOTH * sizes) || 5 * negative > rows.rows();
+    boolean smooth = changes > 0 && changes < SMOOTH * sizes;
+    return smooth || Shares.exceeds(negative, rows.rows(), 20);
   }
 
   /** An export that leaves out zeros has none, and its gaps lie where the values come near 0. */
@@ -117,9 +121,9 @@ record ReadingDetection(Observations rows, SeriesGrid own, LabelName name, Readi
 
   private boolean nearZero(double[] sorted, long gaps) {
     double low = sorted[sorted.length / 10];
-    return (low <= 2 && DoubleStream.of(sorted).allMatch(value -> value % 1 == 0))
-        || (name.combine().isPresent()
-            && 4 * gaps > sorted.length
-            && 2 * low <= sorted[sorted.length / 2]);
+    boolean smallCounts = low <= 2 && DoubleStream.of(sorted).allMatch(value -> value % 1 == 0);
+    boolean oftenFarBelowMedian = 2 * low <= sorted[sorted.length / 2];
+    boolean manyGaps = Shares.exceeds(gaps, sorted.length, 25);
+    return smallCounts || (name.combine().isPresent() && manyGaps && oftenFarBelowMedian);
   }
 }

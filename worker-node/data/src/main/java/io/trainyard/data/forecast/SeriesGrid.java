@@ -3,6 +3,7 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -107,8 +108,8 @@ final class SeriesGrid {
 
   /** Whether most series have rows after their last value. */
   boolean plansAhead() {
-    return 2 * IntStream.range(0, last.length).filter(i -> lastRow[i] > last[i]).count()
-        > last.length;
+    long planning = IntStream.range(0, last.length).filter(i -> lastRow[i] > last[i]).count();
+    return Shares.isMost(planning, last.length);
   }
 
   /** The first step of any series. */

@@ -1,13 +1,14 @@
 package io.trainyard.data.forecast;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.forecast.DayDeviations.Day;
 import io.trainyard.data.forecast.DayDeviations.Proof;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.NamingNotes;
 import java.time.LocalDate;
 import java.time.MonthDay;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ public final class SpecialDays {
   public static SpecialDays of(Series past, ForecastSource source, TimeStep step) {
     SpecialDays special = new SpecialDays(step);
     // Factors say nothing about values around 0. A few days with more returns than sales may be.
-    boolean amounts = 50 * past.known().filter(value -> value < 0).count() <= past.length();
+    boolean amounts =
+        !Shares.exceeds(past.known().filter(value -> value < 0).count(), past.length(), 2);
     if (source.reading() != null && DayDeviations.week(step) > 0 && amounts) {
       special.learn(new DayDeviations(past, step), source.holidays());
     }
@@ -93,10 +95,7 @@ public final class SpecialDays {
           .filter(time -> special.factorAt(time) != 1)
           .forEach(time -> dates.add(DayDeviations.dateOf(step, time).toString()));
     }
-    String named = Words.some(List.copyOf(dates), NOTED_DAYS);
-    return dates.isEmpty()
-        ? Optional.empty()
-        : Optional.of(ImportNote.FORECAST_SPECIAL_DAYS.sentence(named));
+    return NamingNotes.of(ImportNote.FORECAST_SPECIAL_DAYS, dates, NOTED_DAYS);
   }
 
   /** The first rule that has a factor for a day decides, and the later ones do not see that day. */
@@ -161,7 +160,7 @@ public final class SpecialDays {
     alike.forEach(
         (of, days) -> {
           // The members learn what a column such as "holiday" does, and it must not count twice.
-          boolean planned = 2 * days.stream().filter(Day::planned).count() > days.size();
+          boolean planned = Shares.isMost(days.stream().filter(Day::planned).count(), days.size());
           past.factor(days, proof)
               .ifPresent(factor -> factors.put(of, planned && factor > SHUT ? 1 : factor));
         });

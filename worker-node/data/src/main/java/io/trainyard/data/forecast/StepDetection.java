@@ -45,18 +45,18 @@ record StepDetection(List<double[]> times) {
 
   TimeStep ofDates() {
     long[] seconds = distances(Unit.SECOND);
-    return seconds.length == 0 || seconds[seconds.length / 4] > 0.8 * DAY
-        ? ofDays()
-        : ofSeconds(seconds);
+    boolean mostlyDaysApart = seconds.length == 0 || seconds[seconds.length / 4] > 0.8 * DAY;
+    return mostlyDaysApart ? ofDays() : ofSeconds(seconds);
   }
 
   private TimeStep ofDays() {
     long[] days = distances(Unit.DAY);
-    boolean months =
+    boolean wholeMonths =
         share(days, one -> one >= SHORTEST_MONTH) > MOST
-            && share(days, one -> Math.abs(Math.IEEEremainder((double) one, MONTH_DAYS)) < 5) > MOST
-            && share(days, one -> one == SHORTEST_MONTH) < MOST;
-    if (months) {
+            && share(days, one -> Math.abs(Math.IEEEremainder((double) one, MONTH_DAYS)) < 5)
+                > MOST;
+    boolean fourWeeks = share(days, one -> one == SHORTEST_MONTH) >= MOST;
+    if (wholeMonths && !fourWeeks) {
       return ofMonths();
     }
     int count = commonCount(days);

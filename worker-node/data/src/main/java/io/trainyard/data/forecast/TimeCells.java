@@ -20,7 +20,7 @@ public final class TimeCells {
   /** Gives seconds since 1970, or the plain number if the format is one of numbers. */
   public static CellParser parser(NumericColumnFormat format) {
     CellParser usual = CellParser.of(format);
-    if (isNumber(format)) {
+    if (format.isNumber()) {
       return usual;
     }
     return cell -> {
@@ -33,9 +33,9 @@ public final class TimeCells {
     };
   }
 
-  public static boolean isNumber(NumericColumnFormat format) {
-    return format == NumericColumnFormat.DECIMAL_POINT
-        || format == NumericColumnFormat.DECIMAL_COMMA;
+  /** Plain numbers, such as years, lie within the first days of 1970. */
+  static boolean isPlainNumber(double time) {
+    return Math.abs(time) < 1e6;
   }
 
   /** Such as 202612, which 202701 follows. */

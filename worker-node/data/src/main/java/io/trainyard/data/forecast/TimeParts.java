@@ -1,6 +1,7 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.MonthNames;
 import io.trainyard.data.table.column.TableColumn;
@@ -35,7 +36,8 @@ public record TimeParts(List<TableColumn> columns) {
     for (List<String> form : FORMS) {
       TimeParts parts = new TimeParts(form.stream().flatMap(name -> named(free, name)).toList());
       if (parts.columns.size() == form.size()
-          && 10 * parts.times(head).filter(Double::isFinite).count() >= 9L * head.rows().size()) {
+          && Shares.isNearlyAll(
+              parts.times(head).filter(Double::isFinite).count(), head.rows().size())) {
         return Optional.of(parts);
       }
     }

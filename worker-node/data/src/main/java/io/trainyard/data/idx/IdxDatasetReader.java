@@ -3,20 +3,25 @@ package io.trainyard.data.idx;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.picture.DrawingDetection;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItemSource;
+import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.staging.StagingLimits;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads IDX files as a dataset. Unlike other formats, a single invalid item makes it reject
@@ -34,17 +39,13 @@ public final class IdxDatasetReader {
    */
   public static ParsedDataset read(
       IdxFilePaths files, Path folder, StagingLimits limits, HoldOut holdOut) throws IOException {
-    IdxDataset idx = IdxDataset.open(files, folder, new IdxFileSizeLimit(limits.maxBytes()));
+    IdxDataset idx = IdxDataset.open(files, folder, limits.maxBytes());
     if (holdOut.share() == 0 || idx.test().isPresent()) {
-      return withoutHoldOut(idx);
+      return toDataset(idx.training(), idx.test(), idx.balance(), idx.warnings(), idx);
     }
     try (idx) {
       return withHoldOut(idx, folder, limits, holdOut);
     }
-  }
-
-  private static ParsedDataset withoutHoldOut(IdxDataset idx) throws IOException {
-    return toDataset(idx.training(), idx.test(), idx.balance(), idx.warnings(), idx::close);
   }
 
   /** Copies the items to two files, because the seed decides which split an item belongs to. */
@@ -62,15 +63,17 @@ public final class IdxDatasetReader {
         items.read(index, ByteBuffer.wrap(item));
         int label = items.label(index);
         boolean test = holdOut.isTest(label, seen[label]++);
-        staging.add(
-            test ? DestinationSplit.TEST : DestinationSplit.TRAINING, names.get(label), item);
+        staging.add(test ? Split.TEST : Split.TRAINING, names.get(label), item);
       }
+      StagedPool pool = staging.pool(items.itemBytes(), /* numberLabel= */ false);
+      Function<StagedItems, IndexedItems> stored =
+          some -> StagedItemSource.unchanged(some, items.itemShape(), NumberFormat.BYTE);
       return toDataset(
-          staging.training(items.itemShape(), NumberFormat.BYTE),
-          staging.test(items.itemShape(), NumberFormat.BYTE),
+          stored.apply(pool.training()),
+          pool.test().map(stored),
           staging.balance(),
           idx.warnings(),
-          staging::close);
+          staging);
     } catch (IOException | RuntimeException e) {
       staging.close();
       throw e;
@@ -82,7 +85,7 @@ public final class IdxDatasetReader {
       Optional<IndexedItems> test,
       ClassCounts balance,
       List<String> labelWarnings,
-      ParsedDataset.StagedFiles stagedFiles)
+      Closeable stagedFiles)
       throws IOException {
     List<String> warnings = new ArrayList<>(labelWarnings);
     balance.imbalance().ifPresent(warnings::add);

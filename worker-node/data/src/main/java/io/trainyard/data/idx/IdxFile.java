@@ -2,6 +2,7 @@ package io.trainyard.data.idx;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,28 +24,14 @@ import org.jspecify.annotations.Nullable;
  * up to the length that its header declares, so a gzip bomb does no harm. Closing it deletes the
  * unpacked file.
  */
-final class IdxFile implements AutoCloseable {
+record IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) implements Closeable {
   private static final int COPY_BYTES = 1 << 16;
 
-  private final IdxHeader header;
-  private final FileChannel channel;
-  private final @Nullable Path staged;
-
-  private IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) {
-    this.header = header;
-    this.channel = channel;
-    this.staged = staged;
-  }
-
-  static IdxFile open(IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits)
+  static IdxFile open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
       throws IOException {
     return isGzip(file)
-        ? openPacked(role, file, stagingDir, limits)
-        : openPlain(role, file, limits);
-  }
-
-  IdxHeader header() {
-    return header;
+        ? openPacked(role, file, stagingDir, maxBytes)
+        : openPlain(role, file, maxBytes);
   }
 
   /**
@@ -70,13 +59,12 @@ final class IdxFile implements AutoCloseable {
     }
   }
 
-  private static IdxFile openPlain(IdxFileRole role, Path file, IdxFileSizeLimit limits)
-      throws IOException {
+  private static IdxFile openPlain(IdxFileRole role, Path file, long maxBytes) throws IOException {
     IdxHeader header;
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       header = IdxHeader.read(role, in);
     }
-    checkLimit(header, limits);
+    checkLimit(header, maxBytes);
     long size = Files.size(file);
     if (size < header.fileBytes()) {
       throw truncated(header, size);
@@ -87,11 +75,11 @@ final class IdxFile implements AutoCloseable {
     return new IdxFile(header, FileChannel.open(file, StandardOpenOption.READ), null);
   }
 
-  private static IdxFile openPacked(
-      IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits) throws IOException {
+  private static IdxFile openPacked(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
+      throws IOException {
     Path staged = Files.createTempFile(stagingDir, "idx-", ".staged");
     try {
-      IdxHeader header = unpack(role, file, staged, limits);
+      IdxHeader header = unpack(role, file, staged, maxBytes);
       return new IdxFile(header, FileChannel.open(staged, StandardOpenOption.READ), staged);
     } catch (IOException | RuntimeException e) {
       PatientFiles.delete(staged);
@@ -99,48 +87,46 @@ final class IdxFile implements AutoCloseable {
     }
   }
 
-  private static IdxHeader unpack(IdxFileRole role, Path file, Path staged, IdxFileSizeLimit limits)
+  private static IdxHeader unpack(IdxFileRole role, Path file, Path staged, long maxBytes)
       throws IOException {
-    CountingInputStream counted = null;
+    BoundedInputStream counted = null;
     try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
-        CountingInputStream in = new CountingInputStream(new GZIPInputStream(raw, COPY_BYTES));
+        BoundedInputStream in =
+            BoundedInputStream.builder()
+                .setInputStream(new GZIPInputStream(raw, COPY_BYTES))
+                .get();
         OutputStream out = Files.newOutputStream(staged)) {
       counted = in;
       IdxHeader header = IdxHeader.read(role, in);
-      checkLimit(header, limits);
+      checkLimit(header, maxBytes);
       out.write(new byte[header.bytes()]);
       copy(header, in, out);
       return header;
     } catch (ZipException | EOFException e) {
       throw new InvalidIdxFileException(
           role,
-          counted == null ? 0 : counted.count(),
+          counted == null ? 0 : counted.getCount(),
           "cannot be unpacked: its gzip data is damaged or cut off");
     }
   }
 
-  private static void copy(IdxHeader header, CountingInputStream in, OutputStream out)
+  private static void copy(IdxHeader header, BoundedInputStream in, OutputStream out)
       throws IOException {
-    byte[] buffer = new byte[COPY_BYTES];
-    while (in.count() < header.fileBytes()) {
-      int wanted = (int) Math.min(buffer.length, header.fileBytes() - in.count());
-      int read = in.read(buffer, 0, wanted);
-      if (read < 0) {
-        throw truncated(header, in.count());
-      }
-      out.write(buffer, 0, read);
+    long wanted = header.fileBytes() - header.bytes();
+    if (IOUtils.copyLarge(in, out, 0, wanted, new byte[COPY_BYTES]) < wanted) {
+      throw truncated(header, in.getCount());
     }
     if (in.read() >= 0) {
       throw trailing(header);
     }
   }
 
-  private static void checkLimit(IdxHeader header, IdxFileSizeLimit limits) {
-    if (header.fileBytes() > limits.maxBytes()) {
+  private static void checkLimit(IdxHeader header, long maxBytes) {
+    if (header.fileBytes() > maxBytes) {
       throw new InvalidIdxFileException(
           header.role(),
           4,
-          "declares " + header.fileBytes() + " bytes, more than the limit of " + limits.maxBytes());
+          "declares " + header.fileBytes() + " bytes, more than the limit of " + maxBytes);
     }
   }
 
@@ -160,8 +146,7 @@ final class IdxFile implements AutoCloseable {
 
   private static boolean isGzip(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] magic = in.readNBytes(2);
-      return magic.length == 2 && (magic[0] & 0xFF) == 0x1F && (magic[1] & 0xFF) == 0x8B;
+      return in.read() == 0x1F && in.read() == 0x8B;
     }
   }
 }

@@ -84,21 +84,16 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
   }
 
   private void checkItemSize() {
-    try {
-      if (itemBytes() <= ChunkSize.MAX_ITEM_BYTES) {
-        return;
-      }
-    } catch (ArithmeticException overflow) {
-      // too large for a long: rejected below
+    List<Integer> item = dimensions.subList(1, dimensions.size());
+    // A double, because the product may exceed the largest long.
+    double numbers = item.stream().mapToDouble(Integer::doubleValue).reduce(1, (a, b) -> a * b);
+    if (numbers * type.bytes() > ChunkSize.MAX_ITEM_BYTES) {
+      throw new InvalidIdxFileException(
+          role,
+          MAGIC_BYTES + 4,
+          "declares items of %s, larger than the limit of %s bytes per item"
+              .formatted(item, ChunkSize.MAX_ITEM_BYTES));
     }
-    throw new InvalidIdxFileException(
-        role,
-        MAGIC_BYTES + 4,
-        "declares items of "
-            + dimensions.subList(1, dimensions.size())
-            + ", larger than the limit of "
-            + ChunkSize.MAX_ITEM_BYTES
-            + " bytes per item");
   }
 
   private static void checkRank(IdxFileRole role, int rank) {

@@ -1,12 +1,14 @@
 package io.trainyard.data.idx;
 
 import io.trainyard.data.item.ItemShape;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** Reads the images of an IDX file by index. Thread-safe; holds no images in memory. */
-public final class IdxImages implements AutoCloseable {
+public final class IdxImages implements Closeable {
   private final IdxFile file;
   private final ItemShape shape;
 
@@ -21,9 +23,9 @@ public final class IdxImages implements AutoCloseable {
    * @param stagingDir where a gzip file is unpacked until the images are closed
    * @throws InvalidIdxFileException if it is not a complete IDX file of images
    */
-  public static IdxImages open(
-      IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits) throws IOException {
-    return new IdxImages(IdxFile.open(role, file, stagingDir, limits));
+  public static IdxImages open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
+      throws IOException {
+    return new IdxImages(IdxFile.open(role, file, stagingDir, maxBytes));
   }
 
   public IdxFileRole role() {
@@ -40,9 +42,7 @@ public final class IdxImages implements AutoCloseable {
 
   /** Writes an item of {@code itemShape().size()} bytes to the buffer. */
   public void read(long index, ByteBuffer into) throws IOException {
-    if (index < 0 || index >= items()) {
-      throw new IndexOutOfBoundsException("item " + index + " of " + items());
-    }
+    Objects.checkIndex(index, items());
     int size = shape.size();
     ByteBuffer window = into.slice(into.position(), size);
     file.read(index * size, window);

@@ -6,17 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** The images and labels of an IDX dataset as items. */
-final class IdxItemSource implements IndexedItems {
-  private final IdxImages images;
-  private final IdxLabels labels;
-  private final IdxClasses classes;
-
-  IdxItemSource(IdxImages images, IdxLabels labels, IdxClasses classes) {
-    this.images = images;
-    this.labels = labels;
-    this.classes = classes;
-  }
-
+record IdxItemSource(IdxImages images, IdxLabels labels, IdxClasses labelling)
+    implements IndexedItems {
   @Override
   public long items() {
     return images.items();
@@ -29,12 +20,12 @@ final class IdxItemSource implements IndexedItems {
 
   @Override
   public int classes() {
-    return classes.count();
+    return labelling.counts().names().size();
   }
 
   @Override
   public void read(long index, ByteBuffer into) throws IOException {
-    if (classes.emnist().isEmpty()) {
+    if (labelling.emnist().isEmpty()) {
       images.read(index, into);
       return;
     }
@@ -49,6 +40,6 @@ final class IdxItemSource implements IndexedItems {
 
   @Override
   public int label(long index) throws IOException {
-    return labels.label(index) - classes.first();
+    return labels.label(index) - labelling.first();
   }
 }

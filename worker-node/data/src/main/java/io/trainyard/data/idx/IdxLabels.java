@@ -1,17 +1,21 @@
 package io.trainyard.data.idx;
 
-import io.trainyard.data.staging.ClassNumbering;
+import static io.trainyard.data.staging.ClassNumbering.MAX_CLASSES;
+
+import io.trainyard.data.staging.CloseOnFailure;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * Reads the labels of an IDX file by index. All labels are checked to be 0 to 999. Thread-safe;
  * holds only the number of items per label in memory.
  */
-public final class IdxLabels implements AutoCloseable {
-  public static final int MAX_CLASSES = ClassNumbering.MAX_CLASSES;
+public final class IdxLabels implements Closeable {
+
   private static final int SCAN_ITEMS = 1 << 14;
 
   private final IdxFile file;
@@ -28,15 +32,10 @@ public final class IdxLabels implements AutoCloseable {
    * @param stagingDir where a gzip file is unpacked until the labels are closed
    * @throws InvalidIdxFileException if it is not a complete IDX file of valid labels
    */
-  public static IdxLabels open(
-      IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits) throws IOException {
-    IdxFile opened = IdxFile.open(role, file, stagingDir, limits);
-    try {
-      return new IdxLabels(opened);
-    } catch (IOException | RuntimeException e) {
-      opened.close();
-      throw e;
-    }
+  public static IdxLabels open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
+      throws IOException {
+    IdxFile opened = IdxFile.open(role, file, stagingDir, maxBytes);
+    return CloseOnFailure.get(opened, () -> new IdxLabels(opened));
   }
 
   public IdxFileRole role() {
@@ -58,9 +57,7 @@ public final class IdxLabels implements AutoCloseable {
   }
 
   public int label(long index) throws IOException {
-    if (index < 0 || index >= items()) {
-      throw new IndexOutOfBoundsException("label " + index + " of " + items());
-    }
+    Objects.checkIndex(index, items());
     IdxType type = file.header().type();
     ByteBuffer one = ByteBuffer.allocate(type.bytes());
     file.read(index * file.header().itemBytes(), one);

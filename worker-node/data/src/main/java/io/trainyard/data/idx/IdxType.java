@@ -2,6 +2,7 @@ package io.trainyard.data.idx;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The element types of the IDX format; numbers are big-endian. */
 enum IdxType {
@@ -21,12 +22,7 @@ enum IdxType {
   }
 
   static Optional<IdxType> ofCode(int code) {
-    for (IdxType type : values()) {
-      if (type.code == code) {
-        return Optional.of(type);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(type -> type.code == code).findFirst();
   }
 
   int bytes() {

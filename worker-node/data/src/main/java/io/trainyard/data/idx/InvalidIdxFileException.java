@@ -12,9 +12,6 @@ import io.trainyard.contract.error.TrainyardException;
 public final class InvalidIdxFileException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
-  private final IdxFileRole role;
-  private final long offset;
-
   /**
    * @param offset of the first invalid byte, in the unpacked file
    * @param fault completes the sentence "The ... file ...", such as "has an unknown type byte 0x7f"
@@ -36,16 +33,5 @@ public final class InvalidIdxFileException extends TrainyardException {
                 null)
             .withReason(reason),
         null);
-    this.role = role;
-    this.offset = offset;
-  }
-
-  public IdxFileRole role() {
-    return role;
-  }
-
-  /** The first invalid byte, in the unpacked file. */
-  public long offset() {
-    return offset;
   }
 }

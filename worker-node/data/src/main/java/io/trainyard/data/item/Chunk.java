@@ -2,7 +2,9 @@ package io.trainyard.data.item;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A validated raw chunk: whole items, each a label followed by its numbers and its texts.
@@ -64,9 +66,8 @@ public final class Chunk {
 
   /** Returns a copy of the bytes of an item's numbers. */
   public ByteBuffer item(int index) {
-    byte[] copy = new byte[itemBytes];
-    System.arraycopy(raw, start(index) + labels.bytes(), copy, 0, itemBytes);
-    return ByteBuffer.wrap(copy);
+    int from = start(index) + labels.bytes();
+    return ByteBuffer.wrap(Arrays.copyOfRange(raw, from, from + itemBytes));
   }
 
   /** Returns a copy of an item's numbers and texts. */
@@ -103,7 +104,9 @@ public final class Chunk {
   void copyItem(int index, int[] order, float[] into, int offset) {
     int from = start(index) + labels.bytes();
     if (format == NumberFormat.FLOAT) {
-      floats(ByteBuffer.wrap(raw, from, itemBytes).slice(), order, into, offset);
+      for (int i = 0; i < order.length; i++) {
+        into[offset + i] = buffer.getFloat(from + order[i] * Float.BYTES);
+      }
       return;
     }
     for (int i = 0; i < order.length; i++) {
@@ -122,16 +125,8 @@ public final class Chunk {
     }
   }
 
-  private static void floats(ByteBuffer item, int[] order, float[] into, int offset) {
-    for (int i = 0; i < order.length; i++) {
-      into[offset + i] = item.getFloat(order[i] * Float.BYTES);
-    }
-  }
-
   private int start(int index) {
-    if (index < 0 || index >= items) {
-      throw new IndexOutOfBoundsException("item " + index + " of " + items);
-    }
+    Objects.checkIndex(index, items);
     return index * recordBytes;
   }
 }

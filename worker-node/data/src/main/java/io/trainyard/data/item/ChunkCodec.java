@@ -10,35 +10,22 @@ import java.util.PrimitiveIterator;
  * The uncompressed layout of chunks: consecutive items, each a {@link LabelCodec label} followed by
  * its numbers and its {@link TextSlots}. A chunk holds as many whole items as fit into {@value
  * ChunkSize#MAX_BYTES} bytes; only the last one of a split is smaller.
+ *
+ * @param chunkBytes smaller in tests, which make many chunks from few items
  */
-public final class ChunkCodec {
-  private final ItemShape shape;
-  private final NumberFormat format;
-  private final TextSlots texts;
-  private final LabelCodec labels;
-  private final int chunkBytes;
+public record ChunkCodec(
+    ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels, int chunkBytes) {
 
   public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels) {
     this(shape, format, texts, labels, ChunkSize.MAX_BYTES);
   }
 
-  /** With another chunk size, so that tests can make many chunks from few items. */
-  ChunkCodec(ItemShape shape, NumberFormat format, int classes, int chunkBytes) {
-    this(shape, format, TextSlots.NONE, new LabelCodec.ClassIndex(classes), chunkBytes);
-  }
-
-  ChunkCodec(
-      ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels, int chunkBytes) {
+  public ChunkCodec {
     long itemBytes = (long) shape.size() * format.bytes() + texts.bytes();
     if (itemBytes > chunkBytes - labels.bytes()) {
       throw new IllegalArgumentException(
           "an item of " + itemBytes + " bytes does not fit into a chunk of " + chunkBytes);
     }
-    this.shape = shape;
-    this.format = format;
-    this.texts = texts;
-    this.labels = labels;
-    this.chunkBytes = chunkBytes;
   }
 
   /** The number of items in every chunk except the last one. */

@@ -1,6 +1,7 @@
 package io.trainyard.data.item;
 
 import java.math.BigInteger;
+import java.util.Objects;
 
 /**
  * A fixed permutation of 0..n-1 that needs no memory: {@code i -> (a*i + b) mod n} with a coprime
@@ -25,9 +26,7 @@ public final class InterleavedOrder {
 
   /** The item at a position of the permutation. */
   public long indexAt(long position) {
-    if (position < 0 || position >= items) {
-      throw new IndexOutOfBoundsException("position " + position + " of " + items);
-    }
+    Objects.checkIndex(position, items);
     return (step * position + start) % items;
   }
 

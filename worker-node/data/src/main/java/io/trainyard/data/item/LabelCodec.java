@@ -38,7 +38,9 @@ public sealed interface LabelCodec {
   double read(ByteBuffer chunk, int position, int value);
 
   /** Describes a value that no label can have; empty for all others. */
-  Optional<String> fault(double value);
+  default Optional<String> fault(double value) {
+    return Optional.empty();
+  }
 
   /** The class of a label with this first value; numbers and tags count as one class. */
   default int classOf(double value) {
@@ -95,11 +97,6 @@ public sealed interface LabelCodec {
     public double read(ByteBuffer chunk, int position, int value) {
       return (chunk.get(position + value / Byte.SIZE) >> (value % Byte.SIZE)) & 1;
     }
-
-    @Override
-    public Optional<String> fault(double value) {
-      return Optional.empty();
-    }
   }
 
   /** Numbers as 64-bit floats, which hold each value exactly as it was read. */
@@ -150,11 +147,6 @@ public sealed interface LabelCodec {
     @Override
     public double read(ByteBuffer chunk, int position, int value) {
       return levels.valueOf(chunk.getChar(position));
-    }
-
-    @Override
-    public Optional<String> fault(double value) {
-      return Optional.empty();
     }
   }
 }

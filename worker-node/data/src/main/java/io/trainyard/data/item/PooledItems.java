@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
  * @param splits the first two or three, in the order of {@link Split}
  */
 public record PooledItems(List<InMemorySplitData> splits) {
+  private static final List<Split> ORDER = List.of(Split.values());
+
   public int items() {
     return Math.toIntExact(splits.stream().mapToLong(SplitData::items).sum());
   }
@@ -62,11 +64,6 @@ public record PooledItems(List<InMemorySplitData> splits) {
   }
 
   private InMemorySplitData dataOf(int position) {
-    return splits.get(
-        switch (splitOf(position)) {
-          case TRAINING -> 0;
-          case VALIDATION -> 1;
-          case TEST -> 2;
-        });
+    return splits.get(ORDER.indexOf(splitOf(position)));
   }
 }

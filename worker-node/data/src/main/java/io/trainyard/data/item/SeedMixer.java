@@ -1,7 +1,8 @@
 package io.trainyard.data.item;
 
 /**
- * Mixes seeds and counters into evenly distributed 64-bit numbers (the finalizer of SplitMix64).
+ * Mixes seeds and counters into evenly distributed 64-bit numbers (the finalizer of SplitMix64;
+ * Steele, Lea and Flood, 2014).
  */
 public final class SeedMixer {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

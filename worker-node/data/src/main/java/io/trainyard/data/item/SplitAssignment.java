@@ -2,6 +2,7 @@ package io.trainyard.data.item;
 
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
@@ -27,7 +28,7 @@ public final class SplitAssignment {
 
   /** Returns the class of an item, from 0. */
   @FunctionalInterface
-  public interface Labels {
+  public interface ClassOfItem {
     int label(long index) throws IOException;
   }
 
@@ -62,7 +63,7 @@ public final class SplitAssignment {
    * For a dataset without a test set. The first item of each class is learned from and the second
    * one is tested, so a class occurs in both splits if it has at least two items.
    */
-  public static SplitAssignment withValidationAndTest(long items, int classes, Labels labels)
+  public static SplitAssignment withValidationAndTest(long items, int classes, ClassOfItem labels)
       throws IOException {
     SplitAssignment splits = new SplitAssignment(items);
     long[] ranks = new long[classes];
@@ -99,9 +100,7 @@ public final class SplitAssignment {
   }
 
   public Split splitOf(long index) {
-    if (index < 0 || index >= items) {
-      throw new IndexOutOfBoundsException("item " + index + " of " + items);
-    }
+    Objects.checkIndex(index, items);
     if (test.get((int) index)) {
       return Split.TEST;
     }

@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,13 @@ public final class StreamedSplitData implements SplitData {
     int chunks = Math.min(window, source.chunks());
     // A single chunk passes through memory anyway.
     ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null, source::recycle);
-    return WindowedItemStream.shuffled(
-        source, chunkSizes, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
+    SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, epoch));
+    return new WindowedItemStream(source, chunkSizes, chunkWindow, fetcher, random);
   }
 
   @Override
   public ItemStream inOrder() {
-    return WindowedItemStream.inOrder(source, chunkSizes, fetcher);
+    ChunkWindow single = new ChunkWindow(1, null, source::recycle);
+    return new WindowedItemStream(source, chunkSizes, single, fetcher, null);
   }
 }

@@ -29,7 +29,8 @@ final class WindowedItemStream implements ItemStream {
   private int[] itemOrder = new int[0];
   private int position;
 
-  private WindowedItemStream(
+  /** Without a random source, the items keep their order. */
+  WindowedItemStream(
       ChunkSource source,
       AtomicIntegerArray chunkSizes,
       ChunkWindow window,
@@ -45,21 +46,6 @@ final class WindowedItemStream implements ItemStream {
       Shuffle.shuffle(chunkOrder, random);
     }
     fetchAhead(0);
-  }
-
-  static WindowedItemStream shuffled(
-      ChunkSource source,
-      AtomicIntegerArray chunkSizes,
-      ChunkWindow window,
-      Executor fetcher,
-      long seed) {
-    return new WindowedItemStream(source, chunkSizes, window, fetcher, new SplittableRandom(seed));
-  }
-
-  static WindowedItemStream inOrder(
-      ChunkSource source, AtomicIntegerArray chunkSizes, Executor fetcher) {
-    return new WindowedItemStream(
-        source, chunkSizes, new ChunkWindow(1, null, source::recycle), fetcher, null);
   }
 
   @Override

@@ -23,7 +23,9 @@ public interface DataKind {
   DatasetKind kind();
 
   /** The names for the values of samples. */
-  List<String> columns();
+  default List<String> columns() {
+    return List.of();
+  }
 
   /** What shows the dataset if its items do not; otherwise empty. */
   default List<ItemSample> ownSamples() {

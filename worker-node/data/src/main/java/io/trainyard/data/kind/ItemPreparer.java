@@ -49,5 +49,7 @@ public interface ItemPreparer {
       throws IOException;
 
   /** What a person should know about the items that were converted, one sentence each. */
-  List<String> notes();
+  default List<String> notes() {
+    return List.of();
+  }
 }

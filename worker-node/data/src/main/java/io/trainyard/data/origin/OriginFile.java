@@ -2,6 +2,7 @@ package io.trainyard.data.origin;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.List;
  * A temporary file of origins, in pages. One thread writes; after {@link #finish}, any thread may
  * read. Closing it deletes the file.
  */
-public final class OriginFile implements AutoCloseable {
+public final class OriginFile implements Closeable {
   private record Extent(long start, int bytes, long firstItem) {}
 
   private final Path file;

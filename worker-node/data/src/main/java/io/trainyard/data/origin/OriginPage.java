@@ -2,6 +2,7 @@ package io.trainyard.data.origin;
 
 import io.trainyard.data.item.CorruptChunkException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 
 /** The origins of consecutive items as lines in UTF-8. The array is not copied. */
 public final class OriginPage {
@@ -15,18 +16,9 @@ public final class OriginPage {
     if (raw.length > MAX_BYTES) {
       throw new CorruptChunkException("a page of origins has " + raw.length + " bytes");
     }
-    int lines = 0;
-    for (byte one : raw) {
-      lines += one == '\n' ? 1 : 0;
-    }
     this.raw = raw;
-    this.starts = new int[lines + 1];
-    int line = 0;
-    for (int at = 0; at < raw.length; at++) {
-      if (raw[at] == '\n') {
-        starts[++line] = at + 1;
-      }
-    }
+    this.starts =
+        IntStream.rangeClosed(0, raw.length).filter(at -> at == 0 || raw[at - 1] == '\n').toArray();
   }
 
   public int items() {

@@ -49,7 +49,6 @@ final class BitDepthChoice {
         file ->
             HeifFile.matches(file)
                 ? 0
-                : PictureDecoder.decode(
-                    file, plain, picture.pixelLimit(), DecodedPicture::brightest));
+                : PictureDecoder.decode(file, plain, picture.limit(), DecodedPicture::brightest));
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.data.picture.file.ChannelPixels;
+import java.util.Arrays;
 
 /**
  * Normalises a drawing like MNIST does (http://yann.lecun.com/exdb/mnist): the ink is scaled to a
@@ -105,7 +106,7 @@ final class DrawingNormalizer {
   static ChannelPixels placeOnBackground(
       ChannelPixels channel, int columns, int rows, int x, int y, float background) {
     float[] values = new float[columns * rows];
-    java.util.Arrays.fill(values, background);
+    Arrays.fill(values, background);
     for (int row = 0; row < channel.height(); row++) {
       System.arraycopy(
           channel.values(),

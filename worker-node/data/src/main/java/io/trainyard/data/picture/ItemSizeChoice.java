@@ -1,6 +1,6 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.picture.PictureOptions.Size;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.RgbPixels;
@@ -29,8 +29,8 @@ final class ItemSizeChoice {
   private ItemSizeChoice() {}
 
   /** Chooses by some pictures of the archive; empty if none of them can be read. */
-  static Optional<Size> choose(PictureArchive archive) throws IOException {
-    List<Size> sizes =
+  static Optional<PictureSize> choose(PictureArchive archive) throws IOException {
+    List<PictureSize> sizes =
         PictureBatches.sample(
             archive,
             SAMPLES,
@@ -39,36 +39,36 @@ final class ItemSizeChoice {
     return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
   }
 
-  private static Size of(byte[] file) throws UnreadablePictureException {
+  private static PictureSize of(byte[] file) throws UnreadablePictureException {
     PictureDecoder.Header header = PictureDecoder.readHeader(file);
-    return new Size(header.rows(), header.columns());
+    return new PictureSize(header.rows(), header.columns());
   }
 
-  static Size choose(List<Size> sizes, int pictures) {
+  static PictureSize choose(List<PictureSize> sizes, int pictures) {
     int fitting = (int) Math.sqrt(DATASET_BYTES / RgbPixels.CHANNELS / pictures);
     int usual = Math.max(SMALLEST_SIDE, Math.min(ENCODER_SIDE, fitting / SIDE_STEP * SIDE_STEP));
-    Map<Size, Integer> counts = new LinkedHashMap<>();
+    Map<PictureSize, Integer> counts = new LinkedHashMap<>();
     sizes.forEach(size -> counts.merge(size, 1, Integer::sum));
-    Map.Entry<Size, Integer> most =
+    Map.Entry<PictureSize, Integer> most =
         counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
-    if (2 * most.getValue() > sizes.size()) {
+    if (Shares.isMost(most.getValue(), sizes.size())) {
       return longerSide(most.getKey()) <= MAX_OWN_SIDE
           ? most.getKey()
           : reduced(most.getKey(), usual);
     }
     int[] sides = sizes.stream().mapToInt(ItemSizeChoice::longerSide).sorted().toArray();
     int side = Math.min(usual, sides[sides.length / 2]);
-    return new Size(side, side);
+    return new PictureSize(side, side);
   }
 
-  private static Size reduced(Size size, int side) {
+  private static PictureSize reduced(PictureSize size, int side) {
     double scale = (double) side / longerSide(size);
-    return new Size(
+    return new PictureSize(
         Math.max(1, (int) Math.round(size.rows() * scale)),
         Math.max(1, (int) Math.round(size.columns() * scale)));
   }
 
-  private static int longerSide(Size size) {
+  private static int longerSide(PictureSize size) {
     return Math.max(size.rows(), size.columns());
   }
 }

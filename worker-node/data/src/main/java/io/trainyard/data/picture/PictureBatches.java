@@ -5,24 +5,25 @@ import io.trainyard.data.picture.folder.PictureArchive;
 import io.trainyard.data.picture.folder.PictureArchive.Picture;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * Reads the pictures that it visits on all free threads, and passes the results on in their order,
  * on the calling thread. Not thread-safe.
  */
-final class PictureBatches<T> implements PictureArchive.Visitor {
+final class PictureBatches<T> implements IOConsumer<Picture> {
   /** So many that threads seldom wait for the last picture of a batch. */
   static final int MAX_PICTURES = 256;
 
   private final IntSupplier batchSize;
   private final Reader<T> reader;
-  private final Receiver<T> receiver;
+  private final IOBiConsumer<Picture, T> receiver;
   private final BiConsumer<Picture, UnreadablePictureException> unreadable;
   private final List<Picture> waiting = new ArrayList<>();
 
@@ -31,18 +32,10 @@ final class PictureBatches<T> implements PictureArchive.Visitor {
     T read(Picture picture) throws IOException, UnreadablePictureException;
   }
 
-  interface Receiver<T> {
-    void receive(Picture picture, T result) throws IOException;
-  }
-
-  private interface Delivery {
-    void run() throws IOException;
-  }
-
   PictureBatches(
       IntSupplier batchSize,
       Reader<T> reader,
-      Receiver<T> receiver,
+      IOBiConsumer<Picture, T> receiver,
       BiConsumer<Picture, UnreadablePictureException> unreadable) {
     this.batchSize = batchSize;
     this.reader = reader;
@@ -66,7 +59,7 @@ final class PictureBatches<T> implements PictureArchive.Visitor {
   }
 
   @Override
-  public void visit(Picture picture) throws IOException {
+  public void accept(Picture picture) throws IOException {
     waiting.add(picture);
     if (waiting.size() >= batchSize.getAsInt()) {
       finish();
@@ -75,27 +68,18 @@ final class PictureBatches<T> implements PictureArchive.Visitor {
 
   /** Passes on all pictures that wait. */
   void finish() throws IOException {
-    List<Delivery> deliveries =
-        ComputeThreads.shared()
-            .map(
-                waiting.size(),
-                waiting.size(),
-                Thread.currentThread()::isInterrupted,
-                (index, stopped) ->
-                    stopped.getAsBoolean()
-                        ? Optional.<Delivery>empty()
-                        : Optional.of(read(waiting.get(index))))
-            .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
+    List<IORunnable> deliveries =
+        ComputeThreads.shared().mapUntilInterrupted(waiting, waiting.size(), this::read);
     waiting.clear();
-    for (Delivery delivery : deliveries) {
+    for (IORunnable delivery : deliveries) {
       delivery.run();
     }
   }
 
-  private Delivery read(Picture picture) throws IOException {
+  private IORunnable read(Picture picture) throws IOException {
     try {
       T result = reader.read(picture);
-      return () -> receiver.receive(picture, result);
+      return () -> receiver.accept(picture, result);
     } catch (UnreadablePictureException e) {
       return () -> unreadable.accept(picture, e);
     }

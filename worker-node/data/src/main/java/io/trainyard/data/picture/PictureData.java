@@ -23,13 +23,8 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   }
 
   @Override
-  public List<String> columns() {
-    return List.of();
-  }
-
-  @Override
   public ItemSample sample(String label, StoredItem item, int pictureSide) throws IOException {
-    return ItemPicturePreparer.encodePng(item.shape(), item.numbers(), pictureSide)
+    return ItemPng.encodePng(item.shape(), item.numbers(), pictureSide)
         .map(png -> ItemSample.picture(label, png))
         .orElseGet(() -> ItemSample.row(label, values(item)));
   }

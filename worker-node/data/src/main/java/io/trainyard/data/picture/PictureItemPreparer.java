@@ -2,7 +2,6 @@ package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -17,6 +16,7 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,23 +26,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. Thread-safe. */
-final class PictureItemPreparer implements ItemPreparer {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record PictureItemPreparer(
+    ItemShape shape, PicturePreparation trained, UnaryOperator<byte[]> heifConversion)
+    implements ItemPreparer {
   private static final int WHITE = 255;
-
-  private final ItemShape shape;
-  private final PicturePreparation preparation;
-  private final UnaryOperator<byte[]> heifConversion;
-
-  PictureItemPreparer(
-      ItemShape shape, PicturePreparation preparation, UnaryOperator<byte[]> heifConversion) {
-    this.heifConversion = heifConversion;
-    this.shape = shape;
-    this.preparation = preparation;
-  }
 
   @Override
   public @Nullable Preparation preparation() {
-    return shape.pictureChannels() == 0 ? null : preparation;
+    return shape.pictureChannels() == 0 ? null : trained;
   }
 
   @Override
@@ -61,8 +53,7 @@ final class PictureItemPreparer implements ItemPreparer {
   }
 
   private static TrainyardException noTable() {
-    return TrainyardException.of(
-        ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.FILES_NOT_LISTED));
+    return DatasetErrors.invalidItem(ReasonCode.FILES_NOT_LISTED);
   }
 
   @Override
@@ -86,10 +77,10 @@ final class PictureItemPreparer implements ItemPreparer {
               picture.bytes(),
               () -> picture.file(PictureUse.MAX_STORED_FILE_BYTES),
               heifConversion::apply,
-              file -> PredictionItem.of(file, shape, preparation, picture.invert(), picture.fit()));
+              file -> PredictionItem.of(file, shape, trained, picture.invert(), picture.fit()));
       return new PreparedItem(content(made.item()), made.use(), List.of());
     } catch (UnreadablePictureException e) {
-      throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
+      throw new InvalidPictureException(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -112,13 +103,8 @@ final class PictureItemPreparer implements ItemPreparer {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_ITEM,
           "item",
-          "This model needs items of "
-              + shape
-              + ", that is "
-              + shape.size()
-              + " numbers, not "
-              + bytes.length
-              + ".");
+          "This model needs items of %s, that is %s numbers, not %s."
+              .formatted(shape, shape.size(), bytes.length));
     }
     return bytes;
   }
@@ -136,10 +122,5 @@ final class PictureItemPreparer implements ItemPreparer {
 
   private static TrainyardException invalid(String sentence) {
     return TrainyardException.ofField(ErrorCode.INVALID_REQUEST, "item", sentence);
-  }
-
-  @Override
-  public List<String> notes() {
-    return List.of();
   }
 }

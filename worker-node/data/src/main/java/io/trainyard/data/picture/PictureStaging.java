@@ -1,23 +1,26 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
-import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.RgbPixels;
+import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Brings pictures to one size, stages them, and finds out how they are prepared. */
@@ -33,21 +37,21 @@ final class PictureStaging {
 
   private static final long BATCH_BYTES = 16L << 20;
 
-  private final ItemStaging staging;
   private final FileStaging files;
-  private final PictureOptions options;
-  private @Nullable Size size;
+  private final UploadOptions options;
+  private @Nullable PictureSize size;
   private @Nullable Integer white;
 
   private long scaled;
   private boolean coloured;
   private boolean lightOnDark = true;
 
-  PictureStaging(ItemStaging staging, FileStaging files, PictureOptions options) {
+  PictureStaging(FileStaging files, UploadOptions options) {
     this.files = files;
-    this.staging = staging;
     this.options = options;
-    this.size = options.size();
+    Integer rows = options.rows();
+    Integer columns = options.columns();
+    this.size = rows == null || columns == null ? null : new PictureSize(rows, columns);
   }
 
   /**
@@ -73,7 +77,8 @@ final class PictureStaging {
 
   /** A picture in the size of the items. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Fitted(byte[] pixels, Size size, boolean scaled, boolean coloured, boolean lightOnDark) {}
+  record Fitted(
+      byte[] pixels, PictureSize size, boolean scaled, boolean coloured, boolean lightOnDark) {}
 
   /** How many pictures may be fitted before they are added. Without a size, the first decides. */
   int batchSize() {
@@ -87,8 +92,8 @@ final class PictureStaging {
   /** Changes nothing, so several threads may call it while no picture is added. */
   Fitted fit(DecodedPicture decoded) {
     RgbPixels picture = decoded.pixels();
-    Size own = new Size(picture.rows(), picture.columns());
-    Size used = size == null ? ItemSizeChoice.choose(List.of(own), 1) : size;
+    PictureSize own = new PictureSize(picture.rows(), picture.columns());
+    PictureSize used = size == null ? ItemSizeChoice.choose(List.of(own), 1) : size;
     RgbPixels item = PictureScaling.fit(FIT, used, picture);
     return new Fitted(
         options.grey() ? item.grey() : item.rgb(),
@@ -98,45 +103,65 @@ final class PictureStaging {
         !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item)));
   }
 
-  void add(SplitAndClass place, Fitted item, ItemOrigin origin) throws IOException {
+  void add(PictureArchive.Picture picture, Optional<Fitted> fitted) throws IOException {
+    if (fitted.isEmpty()) {
+      return;
+    }
+    Fitted item = fitted.get();
     size = item.size();
     scaled += item.scaled() ? 1 : 0;
     coloured |= item.coloured();
     lightOnDark &= item.lightOnDark();
-    files.add(place, item.pixels(), origin);
+    files.add(picture.place(), item.pixels(), ItemOrigin.ofFile(picture.path().whole()));
+  }
+
+  void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
+    files
+        .faults()
+        .add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
   }
 
   ParsedDataset toDataset() throws IOException {
-    Size used = Objects.requireNonNull(size);
-    if (scaled > 0 && options.size() == null) {
-      files.notes().add(ImportNote.PICTURES_SCALED.sentence(scaled, staging.items(), used));
+    if (files.items() == 0) {
+      throw files.noneReadable("pictures");
+    }
+    PictureSize used = Objects.requireNonNull(size);
+    if (scaled > 0 && (options.rows() == null || options.columns() == null)) {
+      files.notes().add(ImportNote.PICTURES_SCALED.sentence(scaled, files.items(), used));
     }
     ItemShape shape =
         options.grey()
             ? ItemShape.of(used.rows(), used.columns())
             : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
-    FileStaging.Staged staged = files.split(shape.size(), List.of());
-    Function<StagedItems, IndexedItems> items =
-        some -> withoutUnusedChannels(files.asNumbers(some, shape, NumberFormat.BYTE));
+    SplitItems staged = files.split(shape.size(), List.of());
+    Function<StagedItems, IndexedItems> items = some -> stored(some, shape);
     return files.toDataset(
         staged,
         DatasetManifest.IMAGE_CLASSIFICATION,
         items,
-        preparation(items.apply(staged.training()), staged),
-        FileStaging.Columns.NONE);
+        preparation(items.apply(staged.training())),
+        SplitItems.Preview.NONE);
   }
 
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */
-  private PicturePreparation preparation(IndexedItems items, FileStaging.Staged staged) {
+  private PicturePreparation preparation(IndexedItems items) {
     PicturePreparation derived =
-        PicturePreparationFinder.of(
-            null, items.itemShape().dimensions(), staging.classes().sortedNames());
+        PicturePreparationFinder.of(null, items.itemShape().dimensions(), files.classes());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
     return new PicturePreparation(
-        drawings ? Fit.DRAWING : FIT, white, staged.number(), staged.tags());
+        drawings ? Fit.DRAWING : FIT, white, files.numberLabel(), files.tagLabel());
   }
 
-  private IndexedItems withoutUnusedChannels(IndexedItems items) {
-    return options.grey() || coloured ? items : new GreyscaleItemSource(items);
+  /** Of pictures that were staged in colour but are all grey, one channel is stored. */
+  private IndexedItems stored(StagedItems staged, ItemShape shape) {
+    if (options.grey() || coloured) {
+      return StagedItemSource.unchanged(staged, shape, NumberFormat.BYTE);
+    }
+    ItemShape grey = ItemShape.of(shape.length(0), shape.length(1));
+    StagedItemSource.Encoder firstChannel =
+        (item, into) ->
+            IntStream.range(0, grey.size())
+                .forEach(i -> into.put(item.get(i * RgbPixels.CHANNELS)));
+    return new StagedItemSource(staged, grey, NumberFormat.BYTE, TextSlots.NONE, firstChannel);
   }
 }

@@ -6,7 +6,6 @@ import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
@@ -42,13 +41,17 @@ public record PredictionItem(byte[] item, PictureUse use) {
     boolean drawing =
         preparation.fit() == PicturePreparation.Fit.DRAWING || (fit == Fit.INK && channels == 1);
     PicturePreparation.Fit used = drawing ? PicturePreparation.Fit.DRAWING : preparation.fit();
-    return decode(
-        file,
-        new PicturePreparation(used, preparation.white()),
+    Function<DecodedPicture, PredictionItem> reduce =
         picture ->
             drawing
                 ? DrawingItemConverter.prepare(picture, shape, invert, fit)
-                : prepare(picture, shape, used, invert == Invert.YES));
+                : prepare(picture, shape, used, invert == Invert.YES);
+    try {
+      PicturePreparation decoding = new PicturePreparation(used, preparation.white());
+      return PictureDecoder.decode(file, decoding, PictureDecoder.HeaderCheck.NONE, reduce);
+    } catch (UnreadablePictureException e) {
+      throw new InvalidPictureException(e);
+    }
   }
 
   /** Turns HEIC or AVIF into JPEG or PNG with an installed program, which can take long. */
@@ -56,35 +59,23 @@ public record PredictionItem(byte[] item, PictureUse use) {
     try {
       return HeifPictures.convert(file, HeifConverter.INSTALLED);
     } catch (UnreadablePictureException e) {
-      throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private static PredictionItem decode(
-      byte[] file,
-      PicturePreparation preparation,
-      Function<DecodedPicture, PredictionItem> reduce) {
-    try {
-      return PictureDecoder.decode(file, preparation, PictureDecoder.HeaderCheck.NONE, reduce);
-    } catch (UnreadablePictureException e) {
-      throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
+      throw new InvalidPictureException(e);
     }
   }
 
   private static int channels(ItemShape shape) {
     if (shape.pictureChannels() == 0) {
       throw new InvalidPictureException(
-          "does not fit: this model takes items of "
-              + shape
-              + ", not rows x columns or rows x columns x 3; send the numbers as JSON",
-          /* cause= */ null);
+          new UnreadablePictureException(
+              "does not fit: this model takes items of %s, not rows x columns or rows x columns x 3; send the numbers as JSON"
+                  .formatted(shape)));
     }
     return shape.pictureChannels();
   }
 
   private static PredictionItem prepare(
       DecodedPicture picture, ItemShape shape, PicturePreparation.Fit fit, boolean inverted) {
-    Size size = new Size(shape.length(0), shape.length(1));
+    PictureSize size = new PictureSize(shape.length(0), shape.length(1));
     RgbPixels fitted = PictureScaling.fit(fit, size, picture.pixels());
     byte[] item = shape.pictureChannels() == 1 ? fitted.grey() : fitted.rgb().clone();
     for (int i = 0; inverted && i < item.length; i++) {

@@ -3,6 +3,7 @@ package io.trainyard.data.recording;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.recording.folder.TableArchive;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,32 +14,27 @@ public final class ArchiveTracks implements TrackFile {
   private static final int SPLIT_FILES = 3;
 
   private final TableArchive archive;
-  private final Reading reading;
+  private final RecordingContext context;
 
-  ArchiveTracks(TableArchive archive, Reading reading) throws IOException {
-    try {
-      this.archive = archive.interpret();
-    } catch (RuntimeException e) {
-      archive.close();
-      throw e;
-    }
-    this.reading = reading;
+  ArchiveTracks(TableArchive archive, RecordingContext context) throws IOException {
+    this.archive = CloseOnFailure.get(archive, archive::interpret);
+    this.context = context;
   }
 
   @Override
   public void read(TrackSink sink) throws IOException {
     archive.note().ifPresent(sink::note);
-    if (reading.mayJoin()) {
+    if (context.mayJoin()) {
       archive.doubt().ifPresent(sink::note);
     }
     archive.forEach(
-        reading.folder(),
+        context.folder(),
         (file, place) -> {
           boolean many =
               archive.size() > SPLIT_FILES
                   || place.className().isPresent()
-                  || reading.model() != null;
-          Optional<TrackFile> tracks = open(file, reading.in(place, many), sink);
+                  || context.model() != null;
+          Optional<TrackFile> tracks = open(file, context.in(place, many), sink);
           if (tracks.isPresent()) {
             try (TrackFile open = tracks.get()) {
               open.read(sink);
@@ -48,12 +44,12 @@ public final class ArchiveTracks implements TrackFile {
   }
 
   /** Among many files, one that is no table is a faulty item. A wrong option concerns them all. */
-  private static Optional<TrackFile> open(DatasetFile file, Reading reading, TrackSink sink)
-      throws IOException {
+  private static Optional<TrackFile> open(
+      DatasetFile file, RecordingContext context, TrackSink sink) throws IOException {
     try {
-      return Optional.of(TrackFile.single(file, reading));
+      return Optional.of(TrackFile.single(file, context));
     } catch (TrainyardException e) {
-      if (!reading.oneOfMany() || e.problem().field() != null) {
+      if (!context.oneOfMany() || e.problem().field() != null) {
         throw e;
       }
       sink.fault(fault(file.name(), e));

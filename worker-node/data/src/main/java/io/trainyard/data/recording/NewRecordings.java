@@ -9,8 +9,8 @@ import io.trainyard.contract.dataset.SeriesSource.Windows;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the items for a model from recordings in any form. Blocking; not thread-safe. */
@@ -41,12 +42,6 @@ public final class NewRecordings {
     public static final List<String> COLUMNS = List.of("recording", "from", "to", "label");
   }
 
-  /** Receives the recordings in the order of the file. */
-  @FunctionalInterface
-  public interface Receiver {
-    void add(Found found) throws IOException;
-  }
-
   public NewRecordings(SeriesPreparation model) {
     this.model = model;
   }
@@ -57,11 +52,13 @@ public final class NewRecordings {
    * @param classes of the model
    * @param folder for what is unpacked
    */
-  public void read(DatasetFile file, List<String> classes, Path folder, Receiver receiver)
+  public void read(DatasetFile file, List<String> classes, Path folder, IOConsumer<Found> receiver)
       throws IOException {
     try (TrackFile tracks =
         TrackFile.open(
-            file, Reading.of(UploadOptions.NONE, folder, model, classes), model.source())) {
+            file,
+            RecordingContext.of(UploadOptions.NONE, folder, model, classes),
+            model.source())) {
       tracks.read(
           new TrackSink() {
             @Override
@@ -71,7 +68,8 @@ public final class NewRecordings {
 
             @Override
             public void fault(DatasetFault fault) throws IOException {
-              receiver.add(refused(fault.file(), List.of(fault.file(), "", "", ""), fault.why()));
+              receiver.accept(
+                  refused(fault.file(), List.of(fault.file(), "", "", ""), fault.why()));
             }
 
             @Override
@@ -91,8 +89,7 @@ public final class NewRecordings {
         values[channel][step] = Track.value(channels[channel][step]);
       }
     }
-    Track.Place place =
-        new Track.Place(model.source(), "1", "", 0, "", ItemStaging.DestinationSplit.TEST);
+    Track.Place place = new Track.Place(model.source(), "1", "", 0, "", Split.TEST);
     Track track = new Track(place, "", model.channelNames(), values, null);
     return found(Recording.whole(track, track.find(model.channelNames())), false);
   }
@@ -102,7 +99,7 @@ public final class NewRecordings {
     return notes.sentences(model.steps());
   }
 
-  private void cut(Track track, Receiver receiver) throws IOException {
+  private void cut(Track track, IOConsumer<Found> receiver) throws IOException {
     int[] channels = track.find(model.channelNames());
     Windows windows = windows(track);
     List<String> sensors = model.source().joinedSensors();
@@ -110,7 +107,7 @@ public final class NewRecordings {
       notes.add(ImportNote.SENSORS_NEEDED.sentence(Words.all(sensors, "and")));
     }
     if (windows == null || Arrays.stream(channels).anyMatch(channel -> channel < 0)) {
-      receiver.add(found(Recording.whole(track, channels), false));
+      receiver.accept(found(Recording.whole(track, channels), false));
       return;
     }
     notes.add(ImportNote.WINDOWS_ANSWERED.sentence(windows.length(), windows.stride()));
@@ -121,7 +118,8 @@ public final class NewRecordings {
           IntStream.concat(segment.starts(windows).filter(at -> at < last), IntStream.of(last))
               .toArray()) {
         int to = Math.min(segment.to(), from + windows.length());
-        receiver.add(found(new Recording(track, channels, from, to, label(track, from, to)), true));
+        receiver.accept(
+            found(new Recording(track, channels, from, to, label(track, from, to)), true));
       }
     }
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Recordings over time. */
-public record RecordingData(SeriesPreparation series) implements DataKind {
+public record RecordingData(SeriesPreparation recordings) implements DataKind {
   @Override
   public DatasetKind kind() {
     return DatasetKind.SERIES;
@@ -23,7 +23,7 @@ public record RecordingData(SeriesPreparation series) implements DataKind {
 
   @Override
   public List<String> columns() {
-    return series.channelNames();
+    return recordings.channelNames();
   }
 
   @Override
@@ -35,12 +35,12 @@ public record RecordingData(SeriesPreparation series) implements DataKind {
 
   @Override
   public ItemSample sample(String label, StoredItem item, int pictureSide) {
-    return RecordingSamples.of(label, series, item.floats());
+    return RecordingSamples.of(label, recordings, item.floats());
   }
 
   @Override
   public Optional<String> importFault(DatasetManifest manifest) {
-    return series.itemShape().equals(manifest.itemShape())
+    return recordings.itemShape().equals(manifest.itemShape())
             && manifest.numberFormat() == NumberFormat.FLOAT
         ? Optional.empty()
         : Optional.of("its items do not fit its recordings");
@@ -48,11 +48,11 @@ public record RecordingData(SeriesPreparation series) implements DataKind {
 
   @Override
   public int format() {
-    return series.source().sensors() == null ? 2 : 3;
+    return recordings.source().sensors() == null ? 2 : 3;
   }
 
   @Override
   public ItemPreparer preparer(ItemShape shape) {
-    return new RecordingItemPreparer(series);
+    return new RecordingItemPreparer(recordings);
   }
 }

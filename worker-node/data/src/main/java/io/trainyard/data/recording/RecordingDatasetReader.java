@@ -3,26 +3,31 @@ package io.trainyard.data.recording;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,15 +38,7 @@ final class RecordingDatasetReader {
   private static final int NAMED = 10;
   private static final Map<String, String> APART = Map.of("joinFiles", "false");
 
-  private final ItemStaging staging;
-  private final Survey.Plan plan;
-  private final RecordingStaging recordings;
-
-  private RecordingDatasetReader(ItemStaging staging, Survey.Plan plan) {
-    this.staging = staging;
-    this.plan = plan;
-    this.recordings = new RecordingStaging(plan, staging);
-  }
+  private RecordingDatasetReader() {}
 
   /**
    * Reads a table, a .ts file, or an archive of these.
@@ -50,9 +47,9 @@ final class RecordingDatasetReader {
    */
   static ParsedDataset read(Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    Reading reading = Reading.of(options, upload.folder(), null, List.of());
-    try (TrackFile tracks = TrackFile.open(upload.file(), reading, null)) {
-      Survey first = survey(tracks, options);
+    RecordingContext context = RecordingContext.of(options, upload.folder(), null, List.of());
+    try (TrackFile tracks = TrackFile.open(upload.file(), context, null)) {
+      RecordingPlanner first = survey(tracks, options);
       List<String> sensors = first.sensors().common();
       if (first.foundNoSensor() && options.series().joinFiles() == null) {
         // Despite their names, the tables have several recordings each.
@@ -64,28 +61,31 @@ final class RecordingDatasetReader {
           tracks instanceof SensorTracks all ? all.only(sensors, first.hasLabelColumn()) : tracks;
       // The choice of sensors can change the steps and the names of the channels, and a column of
       // labels the classes.
-      Survey survey =
+      RecordingPlanner planner =
           sensors.size() == 1 || !first.sensors().rare().isEmpty() || first.someLackLabelColumn()
               ? survey(chosen, options)
               : first;
-      Reading tested =
-          Reading.of(options, upload.folder(), null, survey.classes()).joining(sensors).tested();
+      RecordingContext tested =
+          RecordingContext.of(options, upload.folder(), null, planner.classes())
+              .joining(sensors)
+              .tested();
       return withSensorWarnings(
           stage(
               chosen,
-              survey.plan(upload.file().name()),
+              planner.plan(upload.file().name()),
               upload.test(),
               tested,
               upload.openStaging()),
           sensors,
-          Stream.concat(first.sensors().rare().stream(), survey.rareChannels().stream()).toList());
+          Stream.concat(first.sensors().rare().stream(), planner.rareChannels().stream()).toList());
     }
   }
 
-  private static Survey survey(TrackFile tracks, UploadOptions options) throws IOException {
-    Survey survey = new Survey(options);
-    tracks.read(survey);
-    return survey;
+  private static RecordingPlanner survey(TrackFile tracks, UploadOptions options)
+      throws IOException {
+    RecordingPlanner planner = new RecordingPlanner(options);
+    tracks.read(planner);
+    return planner;
   }
 
   private static ParsedDataset withSensorWarnings(
@@ -103,72 +103,49 @@ final class RecordingDatasetReader {
   /** The second reading. Closes the staging if it fails. */
   static ParsedDataset stage(
       TrackFile tracks,
-      Survey.Plan plan,
+      RecordingPlanner.Plan plan,
       Optional<DatasetFile> test,
-      Reading tested,
+      RecordingContext tested,
       ItemStaging staging)
       throws IOException {
     try {
       staging.classes().mergeSimilar(tested.options().mergesClasses());
-      RecordingDatasetReader reader = new RecordingDatasetReader(staging, plan);
-      tracks.read(reader.recordings);
+      RecordingStaging recordings = new RecordingStaging(plan, staging);
+      tracks.read(recordings);
       if (test.isPresent()) {
         try (TrackFile others = TrackFile.open(test.get(), tested, plan.source())) {
-          others.read(reader.recordings);
+          others.read(recordings);
         }
       }
-      return reader.toDataset();
+      return toDataset(staging, plan, recordings);
     } catch (IOException | RuntimeException e) {
       staging.close();
       throw e;
     }
   }
 
-  private ParsedDataset toDataset() throws IOException {
+  private static ParsedDataset toDataset(
+      ItemStaging staging, RecordingPlanner.Plan plan, RecordingStaging recordings)
+      throws IOException {
     List<String> warnings = new ArrayList<>(recordings.warnings());
-    DatasetFaults faults = recordings.faults();
-    boolean number = plan.numbers().isPresent();
-    warnings.addAll(DatasetCheck.check(staging, faults, number));
-    int bytes = recordings.itemBytes();
-    SplitChoice choice = new SplitChoice(staging.pool(bytes, number), staging.holdOut());
+    warnings.addAll(DatasetCheck.check(staging, plan.numbers().isPresent()));
+    StagedPool pool = staging.pool(recordings.itemBytes(), plan.numbers().isPresent());
+    SplitChoice choice = new SplitChoice(pool, staging.holdOut());
     Arrangement arrangement =
         recordings.groups().arrange(staging, choice, recordings.originColumns());
-    SeriesPreparation preparation = preparation(arrangement.splits(), warnings);
-    RecordingItems training = new RecordingItems(staging.trainingItems(bytes), preparation);
-    return new ParsedDataset(
-        DatasetManifest.SERIES_CLASSIFICATION,
-        training,
-        staging.validationItems(bytes).map(items -> new RecordingItems(items, preparation)),
-        staging.testItems(bytes).map(items -> new RecordingItems(items, preparation)),
-        choice.previewBalance(arrangement.splits()),
-        List.of(),
-        preparation.channelNames(),
-        RecordingSamples.pick(training, choice.pool().classes()),
-        faults.count(),
-        faults.first(),
-        warnings,
-        preparation,
-        List.of(),
-        arrangement,
-        staging::close);
-  }
-
-  private SeriesPreparation preparation(SplitAssignment splits, List<String> warnings)
-      throws IOException {
-    int bytes = recordings.itemBytes();
-    StagedItems training = staging.trainingItems(bytes);
-    NumberLabel number = null;
-    if (plan.numbers().isPresent()) {
-      String name = Labels.nameIn(plan.source());
-      number =
-          StagedNumberLabels.fit(
-              name, training, splits, staging.validationItems(bytes), staging.testItems(bytes));
-      warnings.addAll(StagedNumberLabels.warnings(name, number));
-    }
-    return new SeriesPreparation(
-        RecordingItems.scales(training, splits, plan.channels(), plan.steps()),
-        plan.steps(),
-        plan.source(),
-        number);
+    SplitAssignment splits = arrangement.splits();
+    NumberLabel number =
+        StagedNumberLabels.fit(RecordingLabels.nameIn(plan.source()), pool, splits, warnings);
+    List<Feature> scales =
+        RecordingItems.scales(pool.training(), splits, plan.channels(), plan.steps());
+    SeriesPreparation preparation =
+        new SeriesPreparation(scales, plan.steps(), plan.source(), number);
+    Function<StagedItems, IndexedItems> items = some -> RecordingItems.of(some, preparation);
+    List<ItemSample> samples =
+        RecordingSamples.pick(items.apply(pool.training()), preparation, pool.classes());
+    SplitItems.Preview preview =
+        new SplitItems.Preview(List.of(), preparation.channelNames(), samples, List.of());
+    return new SplitItems(staging, choice, arrangement)
+        .toDataset(DatasetManifest.SERIES_CLASSIFICATION, items, preparation, preview, warnings);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.data.recording;
 
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
@@ -12,6 +13,10 @@ import java.util.stream.IntStream;
 /** Judges by its columns and first rows whether a table has recordings. */
 record RecordingDetection(TableHead head, ColumnRoles roles) {
   private static final int MIN_STEPS = 16;
+
+  /** Of a log, if they overlap by half. */
+  private static final long MIN_WINDOWS = 30;
+
   private static final double ORDERED = 0.9;
 
   /** For independent numbers, the squared difference of neighbours is twice their variance. */
@@ -39,12 +44,12 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
   }
 
   /** Whether the plan for such a table leaves no doubt. */
-  static boolean isClear(Survey.Plan plan) {
+  static boolean isClear(RecordingPlanner.Plan plan) {
     return plan.source().windows() == null
         ? plan.usualRun() >= MIN_STEPS && plan.tracks() >= DatasetCheck.MIN_ITEMS_WITHOUT_TEST
         : plan.usualRun() >= 2 * MIN_STEPS
             && plan.numbers().isEmpty()
-            && plan.allSteps() >= 30L * plan.steps() / 2;
+            && plan.allSteps() >= MIN_WINDOWS * plan.steps() / 2;
   }
 
   /** Whether it is a file of the UCR archive. */
@@ -67,7 +72,7 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
       return false;
     }
     return STEP_STEM.matcher(stem).matches()
-        || 2 * head.rows().stream().filter(this::isSmooth).count() > head.rows().size();
+        || Shares.isMost(head.rows().stream().filter(this::isSmooth).count(), head.rows().size());
   }
 
   private boolean isSmooth(List<String> row) {

@@ -14,7 +14,6 @@ import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.StagedGroups;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
@@ -34,7 +33,7 @@ import java.util.TreeMap;
 final class RecordingGroups {
   private static final int MIN_GROUPS = 3;
 
-  private final Map<DestinationSplit, List<Member>> members = new TreeMap<>();
+  private final Map<Split, List<Member>> members = new TreeMap<>();
   private final Map<String, Long> persons = new LinkedHashMap<>();
   private long block;
   private int items;
@@ -84,12 +83,11 @@ final class RecordingGroups {
     if (byTime) {
       warnings.add(DataWarning.of(ImportNote.SPLIT_BY_ORDER, Map.of()));
     }
-    boolean single = Groups.count(groups, groups.length) == groups.length;
-    if (!single || byTime) {
+    Optional<StagedGroups> kept = Optional.empty();
+    if (byTime || !Groups.areSingle(groups)) {
       check(pool, groups, splits, byPerson).ifPresent(warnings::add);
+      kept = Optional.of(staging.keep(groups, byTime));
     }
-    Optional<StagedGroups> kept =
-        single && !byTime ? Optional.empty() : Optional.of(staging.keep(groups, byTime));
     return new Arrangement(splits, kept, pool.origins(), columns, warnings);
   }
 

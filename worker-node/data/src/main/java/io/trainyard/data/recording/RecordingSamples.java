@@ -5,9 +5,12 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.kind.DataKind;
+import io.trainyard.data.kind.StoredItem;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -56,17 +59,21 @@ final class RecordingSamples {
     return ItemSample.ofRecording(label, ranges, recording);
   }
 
-  static List<ItemSample> pick(RecordingItems items, List<String> classes) throws IOException {
+  static List<ItemSample> pick(
+      IndexedItems items, SeriesPreparation preparation, List<String> classes) throws IOException {
     double[] labels = new double[(int) items.items()];
     for (int index = 0; index < labels.length; index++) {
       labels[index] = items.labelValues(index)[0];
     }
-    NumberLabel number = items.preparation().numberLabel();
+    NumberLabel number = preparation.numberLabel();
     List<ItemSample> samples = new ArrayList<>();
     for (int index : choose(labels, classes.size())) {
       String label =
           number == null ? classes.get((int) labels[index]) : number.textOf(labels[index]);
-      samples.add(of(label, items.preparation(), items.item(index)));
+      ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
+      items.read(index, item);
+      float[] values = new StoredItem(items.itemShape(), item.flip(), List.of()).floats();
+      samples.add(of(label, preparation, values));
     }
     return samples;
   }

@@ -4,11 +4,10 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesSource.Windows;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,14 +25,14 @@ final class RecordingStaging implements TrackSink {
   /** From so many tracks on, the windows of each stay together. */
   private static final int MANY_TRACKS = 12;
 
-  private final Survey.Plan plan;
+  private final RecordingPlanner.Plan plan;
   private final ItemStaging staging;
-  private final DatasetFaults faults = new DatasetFaults();
+
   private final RecordingNotes notes = new RecordingNotes();
   private final RecordingGroups groups = new RecordingGroups();
   private long withoutLabel;
 
-  RecordingStaging(Survey.Plan plan, ItemStaging staging) {
+  RecordingStaging(RecordingPlanner.Plan plan, ItemStaging staging) {
     this.plan = plan;
     this.staging = staging;
   }
@@ -60,8 +59,7 @@ final class RecordingStaging implements TrackSink {
           classes
               ? plan.stepsOfLabel().getOrDefault(track.labelAt(run.from()), 0L)
               : plan.allSteps();
-      boolean whole =
-          plan.tracks() >= MANY_TRACKS || track.place().split() == DestinationSplit.TEST;
+      boolean whole = plan.tracks() >= MANY_TRACKS || track.place().split() == Split.TEST;
       long block = Math.max(steps / BLOCKS, windows.length());
       for (Segment part : whole ? List.of(run) : run.parts(block)) {
         if (!whole) {
@@ -93,7 +91,7 @@ final class RecordingStaging implements TrackSink {
       fault(new DatasetFault(place.file(), line == 0 ? null : line, null, fault.get()));
       return;
     }
-    String className = plan.numbers().isPresent() ? Labels.nameIn(plan.source()) : label;
+    String className = plan.numbers().isPresent() ? RecordingLabels.nameIn(plan.source()) : label;
     ItemOrigin origin = new ItemOrigin(place.file(), line, cells(recording));
     staging.add(place.split(), className, bytes(recording, number), origin);
     notes.count(recording);
@@ -137,16 +135,12 @@ final class RecordingStaging implements TrackSink {
 
   @Override
   public void fault(DatasetFault fault) {
-    faults.add(fault);
+    staging.faults().add(fault);
   }
 
   @Override
   public void note(String sentence) {
     notes.add(sentence);
-  }
-
-  DatasetFaults faults() {
-    return faults;
   }
 
   RecordingGroups groups() {

@@ -6,8 +6,9 @@ import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.WordIndex;
@@ -32,23 +33,24 @@ public final class RoleDetection {
 
   private static final int ANY_STEPS = 50;
   private static final int SHORT_RUN = 20;
+  private static final int MAX_UNNAMED_CLASSES = 100;
   private static final int NAMED = 8;
 
   private final TableHead head;
-  private final Reading reading;
+  private final RecordingContext context;
   private final UploadOptions options;
 
-  private RoleDetection(TableHead head, Reading reading) {
+  private RoleDetection(TableHead head, RecordingContext context) {
     this.head = head;
-    this.reading = reading;
-    this.options = reading.options();
+    this.context = context;
+    this.options = context.options();
   }
 
   /** Throws INVALID_DATASET if an option does not fit, or if the label is not clear. */
-  static ColumnRoles of(TableHead head, Reading reading) {
-    ColumnRoles roles = find(head, reading);
+  static ColumnRoles of(TableHead head, RecordingContext context) {
+    ColumnRoles roles = find(head, context);
     String file = head.table().text().name();
-    if (roles.label() == null && reading.needsLabels()) {
+    if (roles.label() == null && context.needsLabels()) {
       throw question(head, roles);
     }
     if (roles.values().isEmpty()) {
@@ -58,8 +60,8 @@ public final class RoleDetection {
   }
 
   /** The same without a refusal of what is missing. */
-  public static ColumnRoles find(TableHead head, Reading reading) {
-    return new RoleDetection(head, reading).roles();
+  public static ColumnRoles find(TableHead head, RecordingContext context) {
+    return new RoleDetection(head, context).roles();
   }
 
   /** The roles that options name or that columns had in training, and the other columns. */
@@ -135,7 +137,7 @@ public final class RoleDetection {
   /** Times since 1970 are dates, but a stored model may have them as a channel. */
   private boolean isChannel(TableColumn column) {
     boolean open =
-        reading.model() == null
+        context.model() == null
             && Stream.of(column.name(), String.valueOf(column.index() + 1))
                 .noneMatch(options.columnUses()::containsKey);
     return !TableHead.isEmpty(column)
@@ -150,7 +152,8 @@ public final class RoleDetection {
 
   private Asked asked() {
     FreeColumns all = new FreeColumns(head.columns());
-    Optional<TableColumn> label = askedLabel(all);
+    String labelName = AskedColumns.label(options).orElse(null);
+    Optional<TableColumn> label = asked("label", labelName, SeriesSource::labelColumn, all);
     Optional<TableColumn> id =
         asked("idColumn", options.series().idColumn(), SeriesSource::idColumn, all.without(label));
     FreeColumns others = all.without(label).without(id);
@@ -176,28 +179,16 @@ public final class RoleDetection {
     if (name != null) {
       return Optional.of(column(option, name));
     }
-    SeriesPreparation model = reading.model();
+    SeriesPreparation model = context.model();
     String trained = model == null || !head.header() ? null : role.apply(model.source());
     return trained == null
         ? Optional.empty()
         : free.first(column -> column.name().equalsIgnoreCase(trained));
   }
 
-  private Optional<TableColumn> askedLabel(FreeColumns free) {
-    String name =
-        options.columnUses().keySet().stream()
-            .filter(column -> options.columnUses().get(column) == ColumnUse.CLASS)
-            .findFirst()
-            .orElse(null);
-    return asked(
-        "label", options.label() == null ? name : options.label(), SeriesSource::labelColumn, free);
-  }
-
   private List<TableColumn> leftOut(FreeColumns all) {
     Stream<TableColumn> asked =
-        options.columnUses().keySet().stream()
-            .filter(name -> options.columnUses().get(name) == ColumnUse.LEFT_OUT)
-            .map(name -> column("columnUses", name));
+        AskedColumns.withUse(options, ColumnUse.LEFT_OUT).map(name -> column("columnUses", name));
     // Pandas and R write the numbers of the rows without a name.
     Optional<TableColumn> rowNumbers =
         all.first(
@@ -207,7 +198,7 @@ public final class RoleDetection {
 
   /** Keeps the channels of a model from other roles, whatever their names suggest. */
   private List<TableColumn> trainedChannels(FreeColumns free) {
-    SeriesPreparation model = reading.model();
+    SeriesPreparation model = context.model();
     WordIndex trained = WordIndex.of(model == null ? List.of() : model.channelNames());
     return free.all(column -> head.header() && trained.find(column.name()) >= 0);
   }
@@ -216,7 +207,7 @@ public final class RoleDetection {
     return free.first(column -> RoleNames.isLabel(column.name()))
         .or(
             () ->
-                reading.needsLabels()
+                context.needsLabels()
                     ? free.first(column -> RoleNames.mayBeLabel(column.name()))
                     : Optional.empty());
   }
@@ -224,14 +215,14 @@ public final class RoleDetection {
   /** The only column of words, or a column of classes at an end of the table. */
   private Optional<TableColumn> unnamedLabel(FreeColumns free) {
     List<TableColumn> left = free.list();
-    if (reading.place().className().isPresent() || left.size() < 2) {
+    if (context.place().className().isPresent() || left.size() < 2) {
       return Optional.empty();
     }
     List<TableColumn> words =
         left.stream()
             .filter(one -> one.use() != ColumnUse.NUMBER && !TableHead.isEmpty(one))
             .toList();
-    if (reading.model() == null && !words.isEmpty()) {
+    if (context.model() == null && !words.isEmpty()) {
       return words.size() == 1 ? Optional.of(words.get(0)) : Optional.empty();
     }
     List<TableColumn> ends = List.of(left.get(0), left.get(left.size() - 1));
@@ -241,11 +232,14 @@ public final class RoleDetection {
   }
 
   private boolean hasLabels(TableColumn column, int values) {
-    SeriesPreparation model = reading.model();
+    SeriesPreparation model = context.model();
     if (model == null) {
       boolean whole = head.cells(column).allMatch(cell -> Track.label(cell).matches("-?\\d+"));
       boolean padding = head.cells(column).allMatch(cell -> cell.matches("0(\\.0*)?"));
-      return whole && !padding && head.repeats(column) && head.distinct(column) <= 100;
+      return whole
+          && !padding
+          && head.repeats(column)
+          && head.distinct(column) <= MAX_UNNAMED_CLASSES;
     }
     String trained = Objects.requireNonNullElse(model.source().labelColumn(), "");
     if (head.header() || values == model.steps() || values == model.channels().size()) {
@@ -254,12 +248,12 @@ public final class RoleDetection {
     if (values == model.steps() + 1 && trained.matches("\\d+")) {
       return (column.index() == 0) == trained.equals("1");
     }
-    return head.cells(column).allMatch(cell -> reading.classes().contains(Track.label(cell)));
+    return head.cells(column).allMatch(cell -> context.classes().contains(Track.label(cell)));
   }
 
   private Optional<TableColumn> person(List<TableColumn> ids) {
     return ids.stream()
-        .filter(column -> reading.findsGroups() && RoleNames.isIndividual(column.name()))
+        .filter(column -> context.findsGroups() && RoleNames.isIndividual(column.name()))
         .min(Comparator.comparing(column -> !RoleNames.isPerson(column.name())));
   }
 
@@ -287,7 +281,7 @@ public final class RoleDetection {
     restarts.andNot(named);
     Optional<TableColumn> found =
         restarts.cardinality() < SeriesOptions.MIN_LENGTH
-                || 2 * restarts.cardinality() > head.rows().size()
+                || Shares.isMost(restarts.cardinality(), head.rows().size())
             ? Optional.empty()
             : free.first(
                 column -> {
@@ -303,7 +297,7 @@ public final class RoleDetection {
   private boolean isWide(
       List<TableColumn> values, @Nullable TableColumn label, boolean repeatedIds, boolean timed) {
     int count = values.size();
-    SeriesPreparation model = reading.model();
+    SeriesPreparation model = context.model();
     if (count < SeriesOptions.MIN_LENGTH || (timed && repeatedIds)) {
       return false;
     }
@@ -311,7 +305,7 @@ public final class RoleDetection {
       return model.source().form() == SeriesSource.Form.ROWS
           || (!timed && count > model.channels().size() + 1);
     }
-    if (reading.place().className().isPresent() || options.series().timeColumn() != null) {
+    if (context.place().className().isPresent() || options.series().timeColumn() != null) {
       return !timed && head.rows().size() < SeriesOptions.MIN_LENGTH && count >= NUMBERED_STEPS;
     }
     boolean numbered = values.stream().allMatch(column -> RoleNames.stem(column.name()) != null);
@@ -329,11 +323,9 @@ public final class RoleDetection {
     IntStream.range(0, values.size())
         .filter(i -> !roles.wide() || i == 0 || i == values.size() - 1)
         .forEach(i -> choices.add(values.get(i).name()));
-    return DatasetErrors.missingOption(
-            "label",
-            "Which column of %s has the label? It could be %s. Name it with the option label (--label)."
-                .formatted(head.table().text().name(), Words.some(choices, NAMED)),
-            choices)
-        .withReason(ReasonCode.CLASSES_UNCLEAR);
+    return DatasetErrors.unclearLabel(
+        "Which column of %s has the label? It could be %s. Name it with the option label (--label)."
+            .formatted(head.table().text().name(), Words.some(choices, NAMED)),
+        choices);
   }
 }

@@ -6,21 +6,18 @@ import java.io.IOException;
 import java.util.List;
 
 /** The recordings of an archive that has a table for each of their sensors. */
-record SensorTracks(SensorArchive archive, Reading reading, boolean classesByName)
+record SensorTracks(SensorArchive archive, RecordingContext context, boolean classesByName)
     implements TrackFile {
-  SensorTracks(SensorArchive archive, Reading reading) {
-    this(archive, reading, reading.options().label() == null);
-  }
 
   /** The same archive without other sensors. With a column of labels, no name is a class. */
   SensorTracks only(List<String> sensors, boolean labelColumn) {
-    return new SensorTracks(archive, reading.joining(sensors), classesByName && !labelColumn);
+    return new SensorTracks(archive, context.joining(sensors), classesByName && !labelColumn);
   }
 
   @Override
   public void read(TrackSink sink) throws IOException {
-    SensorReader reader = new SensorReader(reading, classesByName, sink);
-    archive.forEach(reading.classes(), reader);
+    SensorReader reader = new SensorReader(context, classesByName, sink);
+    archive.forEach(context.classes(), reader);
     reader.report();
   }
 

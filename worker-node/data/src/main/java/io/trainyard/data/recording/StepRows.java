@@ -10,7 +10,6 @@ import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ public final class StepRows {
 
   private final String file;
   private final ColumnRoles roles;
-  private final Reading reading;
+  private final RecordingContext context;
   private final float[][] values;
   private final double[] times;
   private final int[] lines;
@@ -44,10 +43,10 @@ public final class StepRows {
   private final List<Track.Place> places = new ArrayList<>();
   private int rows;
 
-  private StepRows(String file, ColumnRoles roles, Reading reading, int capacity) {
+  private StepRows(String file, ColumnRoles roles, RecordingContext context, int capacity) {
     this.file = file;
     this.roles = roles;
-    this.reading = reading;
+    this.context = context;
     this.values = new float[roles.values().size()][capacity];
     this.times = new double[capacity];
     this.lines = new int[capacity];
@@ -61,21 +60,18 @@ public final class StepRows {
   }
 
   public static StepRows load(
-      ProfiledTable table, ColumnRoles roles, Reading reading, TrackSink sink) throws IOException {
+      ProfiledTable table, ColumnRoles roles, RecordingContext context, TrackSink sink)
+      throws IOException {
     String file = table.text().name();
     if (!fits(table, roles)) {
       throw tooLarge(
           file, String.format(Locale.ROOT, "%,d rows or %,d values", MAX_ROWS, MAX_VALUES));
     }
-    StepRows loaded = new StepRows(file, roles, reading, (int) table.profiles().get(0).cells());
+    StepRows loaded = new StepRows(file, roles, context, (int) table.profiles().get(0).cells());
     List<CellParser> channels = roles.values().stream().map(TableHead::parser).toList();
     List<CellParser> times = roles.times().stream().map(TableHead::parser).toList();
     long[] ragged = {0};
-    try (DataRows rows = table.rows((line, cells) -> ragged[0]++)) {
-      for (Row row = new Row(); rows.read(row); ) {
-        loaded.add(row, channels, times);
-      }
-    }
+    table.rowsAnd((line, cells) -> ragged[0]++).forEach(row -> loaded.add(row, channels, times));
     long skipped = ragged[0] + loaded.lines.length - loaded.rows;
     if (skipped > 0) {
       sink.note(ImportNote.STEPS_SKIPPED.sentence(file, skipped));
@@ -102,7 +98,7 @@ public final class StepRows {
     }
     times[rows] = time;
     lines[rows] = (int) row.line();
-    labels[rows] = reading.place().className().orElseGet(() -> label(row));
+    labels[rows] = context.place().className().orElseGet(() -> label(row));
     tracks[rows++] = ids.computeIfAbsent(roles.idOf(row), id -> newTrack(id, row));
     if (Math.max(ids.size(), knownLabels.size()) > MAX_NAMES) {
       throw tooLarge(file, String.format(Locale.ROOT, "%,d different ids or labels", MAX_NAMES));
@@ -117,7 +113,7 @@ public final class StepRows {
   }
 
   private int newTrack(String id, Row row) {
-    boolean many = reading.oneOfMany();
+    boolean many = context.oneOfMany();
     Form form = many ? Form.FILES : roles.ids().isEmpty() ? Form.LOG : Form.LONG;
     String person = roles.personOf(row);
     places.add(
@@ -126,8 +122,8 @@ public final class StepRows {
             id.isEmpty() ? file : many ? file + ": " + id : id,
             file,
             id.isEmpty() ? 0 : row.line(),
-            person.isEmpty() ? reading.personOf(file) : person,
-            reading.place().split()));
+            person.isEmpty() ? context.personOf(file) : person,
+            context.place().split()));
     return places.size() - 1;
   }
 

@@ -1,8 +1,8 @@
 package io.trainyard.data.recording;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.forecast.ForecastDetection;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableHead;
 import java.io.IOException;
@@ -10,29 +10,27 @@ import java.io.IOException;
 /** The recordings of a table, which has a row for each recording or for each step. */
 final class TableTracks implements TrackFile {
   private final ProfiledTable table;
-  private final Reading reading;
+  private final RecordingContext context;
   private final ColumnRoles roles;
 
-  TableTracks(ProfiledTable table, Reading reading) throws IOException {
-    TableHead head = TableHead.of(table, reading.options());
-    if (reading.needsLabels() && !reading.oneOfMany()) {
+  TableTracks(ProfiledTable table, RecordingContext context) throws IOException {
+    TableHead head = TableHead.of(table, context.options());
+    if (context.needsLabels() && !context.oneOfMany()) {
       ForecastDetection.refuseAsRecordings(head);
     }
     this.table = table;
-    this.reading = reading;
-    this.roles = RoleDetection.of(head, reading);
+    this.context = context;
+    this.roles = RoleDetection.of(head, context);
   }
 
   @Override
   public void read(TrackSink sink) throws IOException {
     table.text().warnings().forEach(sink::note);
-    if (!roles.words().isEmpty()) {
-      sink.note(ImportNote.COLUMNS_NO_CHANNELS.sentence(Words.some(roles.words(), 10)));
-    }
+    NamingNotes.of(ImportNote.COLUMNS_NO_CHANNELS, roles.words(), 10).ifPresent(sink::note);
     if (roles.wide()) {
-      new WideRows(table, roles, reading).read(sink);
+      new WideRows(table, roles, context).read(sink);
     } else {
-      StepRows.load(table, roles, reading, sink).read(sink);
+      StepRows.load(table, roles, context, sink).read(sink);
     }
   }
 

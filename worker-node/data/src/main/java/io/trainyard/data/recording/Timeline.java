@@ -1,6 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.split.Groups;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
     int[] sorted = sorted(written, times);
     long repeats = repeats(sorted, times);
     boolean frequent = RARE * repeats > written.length;
-    if (frequent && 2 * repeats(written, times) < repeats && restarts(written, times)) {
+    boolean repeatFarApart = !Shares.isHalfOrMore(repeats(written, times), repeats);
+    if (frequent && repeatFarApart && restarts(written, times)) {
       return spaced(written, times, room, List.of(ImportNote.TIMES_RESTART));
     }
     List<ImportNote> notes = new ArrayList<>();

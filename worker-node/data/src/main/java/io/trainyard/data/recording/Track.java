@@ -3,7 +3,7 @@ package io.trainyard.data.recording;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.internal.text.GapWords;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.cell.WordIndex;
 import java.util.Arrays;
@@ -32,12 +32,7 @@ public record Track(
    * @param person empty if nothing names one
    */
   public record Place(
-      SeriesSource source,
-      String name,
-      String file,
-      long line,
-      String person,
-      DestinationSplit split) {
+      SeriesSource source, String name, String file, long line, String person, Split split) {
     DatasetFault fault(String why) {
       return new DatasetFault(file, line == 0 ? null : line, null, why);
     }

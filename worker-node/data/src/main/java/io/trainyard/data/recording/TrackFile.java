@@ -1,6 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.recording.folder.SensorArchive;
 import io.trainyard.data.recording.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
@@ -19,21 +20,22 @@ sealed interface TrackFile extends Closeable
   void read(TrackSink sink) throws IOException;
 
   /** The source is that of the training data; null if the file is the training data. */
-  static TrackFile open(DatasetFile file, Reading reading, @Nullable SeriesSource trained)
+  static TrackFile open(DatasetFile file, RecordingContext context, @Nullable SeriesSource trained)
       throws IOException {
     Optional<SensorArchive> sensors =
-        reading.mayJoin() || !reading.sensors().isEmpty()
-            ? SensorArchive.open(file, reading.folder(), reading.options(), reading.sensors())
+        context.mayJoin() || !context.sensors().isEmpty()
+            ? SensorArchive.open(file, context.folder(), context.options(), context.sensors())
             : Optional.empty();
     if (sensors.isPresent()) {
-      return new SensorTracks(sensors.get(), reading);
+      return new SensorTracks(
+          sensors.get(), context, /* classesByName= */ context.options().label() == null);
     }
     // Files that were cut into windows have the form LOG, but their folders gave the labels.
     boolean apart =
         trained != null
             && (trained.form() == SeriesSource.Form.FILES || trained.labelColumn() == null);
-    Optional<TableArchive> archive = TableArchive.open(file, reading.classes(), apart);
-    return archive.isPresent() ? new ArchiveTracks(archive.get(), reading) : single(file, reading);
+    Optional<TableArchive> archive = TableArchive.open(file, context.classes(), apart);
+    return archive.isPresent() ? new ArchiveTracks(archive.get(), context) : single(file, context);
   }
 
   /**
@@ -42,23 +44,25 @@ sealed interface TrackFile extends Closeable
   private static boolean isHeader(List<String> first, boolean detected) {
     long decimals =
         first.stream().filter(cell -> cell.matches("-?\\d*[.,]\\d+([eE][-+]?\\d+)?")).count();
-    return 2 * decimals > first.size() ? first.stream().anyMatch(RoleNames::isLabel) : detected;
+    return Shares.isMost(decimals, first.size())
+        ? first.stream().anyMatch(RoleNames::isLabel)
+        : detected;
   }
 
   /** Opens a file that is no archive of several. */
-  static TrackFile single(DatasetFile file, Reading reading) throws IOException {
-    TableText text = TableText.open(file, reading.folder());
+  static TrackFile single(DatasetFile file, RecordingContext context) throws IOException {
+    TableText text = TableText.open(file, context.folder());
     try {
       if (TsFile.startsLike(text.head())) {
-        return new TsFile(text, reading);
+        return new TsFile(text, context);
       }
-      String delimiter = reading.options().delimiter();
-      Boolean header = reading.options().header();
-      List<String> names = ProfiledTable.namesIn(reading.options());
+      String delimiter = context.options().delimiter();
+      Boolean header = context.options().header();
+      List<String> names = ProfiledTable.namesIn(context.options());
       if (header == null) {
         header = LayoutDetection.detect(text, delimiter, TrackFile::isHeader, names).header();
       }
-      return new TableTracks(ProfiledTable.of(text, delimiter, header, names), reading);
+      return new TableTracks(ProfiledTable.of(text, delimiter, header, names), context);
     } catch (IOException | RuntimeException e) {
       text.close();
       throw e;

@@ -1,6 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
 import java.io.IOException;
 
 /** Receives what a file of recordings holds. */
@@ -13,4 +14,9 @@ public interface TrackSink {
 
   /** What people should know about the way a file was read. */
   default void note(String sentence) {}
+
+  /** A recording of which no table has the steps of one sensor. */
+  default void noSensor(String recording) throws IOException {
+    fault(DatasetFault.ofFile(recording, ImportNote.FAULT_NO_SENSOR.sentence()));
+  }
 }

@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.cell.CellParser;
-import io.trainyard.data.table.file.TableLimits;
 import io.trainyard.data.table.file.TableText;
+import io.trainyard.data.table.format.TableLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -31,13 +31,13 @@ public final class TsFile implements TrackFile {
   private static final int END = -1;
 
   private final TableText text;
-  private final Reading reading;
+  private final RecordingContext context;
   private final boolean labelled;
   private final StringBuilder line = new StringBuilder();
 
-  TsFile(TableText text, Reading reading) throws IOException {
+  TsFile(TableText text, RecordingContext context) throws IOException {
     this.text = text;
-    this.reading = reading;
+    this.context = context;
     this.labelled = LABELLED.matcher(text.head()).find();
   }
 
@@ -47,7 +47,8 @@ public final class TsFile implements TrackFile {
 
   @Override
   public void read(TrackSink sink) throws IOException {
-    String kind = NUMBERS.matcher(text.head()).find() ? Labels.NUMBER : Labels.CLASS;
+    String kind =
+        NUMBERS.matcher(text.head()).find() ? RecordingLabels.NUMBER : RecordingLabels.CLASS;
     SeriesSource source = SeriesSource.of(Form.TS, kind);
     try (Reader in = new BufferedReader(text.reader())) {
       long recordings = 0;
@@ -57,7 +58,7 @@ public final class TsFile implements TrackFile {
           String name = Long.toString(++recordings);
           add(
               written,
-              new Track.Place(source, name, text.name(), number, "", reading.place().split()),
+              new Track.Place(source, name, text.name(), number, "", context.place().split()),
               sink);
         }
       }
@@ -94,7 +95,7 @@ public final class TsFile implements TrackFile {
         values.length == 1
             ? List.of(WideRows.ONLY_CHANNEL)
             : IntStream.rangeClosed(1, values.length).mapToObj(i -> "channel " + i).toList();
-    sink.add(new Track(place, reading.place().className().orElse(label), names, values, null));
+    sink.add(new Track(place, context.place().className().orElse(label), names, values, null));
   }
 
   /** Times can have colons, too. */

@@ -1,16 +1,16 @@
 package io.trainyard.data.recording;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SeriesSource.Form;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.RawRows;
 import io.trainyard.data.table.file.Row;
+import io.trainyard.data.table.file.TotalsRowDetection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,14 +29,14 @@ final class WideRows {
 
   private final ProfiledTable table;
   private final ColumnRoles roles;
-  private final Reading reading;
+  private final RecordingContext context;
   private final Map<String, List<TableColumn>> channels;
   private final CellParser[] parsers;
 
-  WideRows(ProfiledTable table, ColumnRoles roles, Reading reading) {
+  WideRows(ProfiledTable table, ColumnRoles roles, RecordingContext context) {
     this.table = table;
     this.roles = roles;
-    this.reading = reading;
+    this.context = context;
     this.channels = channels(roles.values());
     this.parsers = new CellParser[table.layout().width()];
     roles.values().forEach(column -> parsers[column.index()] = TableHead.parser(column));
@@ -63,14 +63,12 @@ final class WideRows {
             .filter(one -> !steps.contains(one.index()))
             .map(TableColumn::name)
             .toList();
-    if (!others.isEmpty()) {
-      sink.note(ImportNote.COLUMNS_NO_CHANNELS.sentence(Words.some(others, 10)));
-    }
+    NamingNotes.of(ImportNote.COLUMNS_NO_CHANNELS, others, 10).ifPresent(sink::note);
     try (RawRows rows = new RawRows(table.text(), table.layout(), table.layout().header())) {
       Row row = new Row();
       for (long number = 1; rows.read(row); ) {
         String first = row.cell(0).toString();
-        if (DataRows.isTotal(first) && !startsData(first)) {
+        if (TotalsRowDetection.isTotal(first) && !startsData(first)) {
           sink.note(ImportNote.LINE_SKIPPED.sentence());
         } else {
           sink.add(track(row, number++));
@@ -100,8 +98,8 @@ final class WideRows {
             table.text().name(),
             row.line(),
             roles.personOf(row),
-            reading.place().split()),
-        reading.place().className().orElse(name),
+            context.place().split()),
+        context.place().className().orElse(name),
         List.copyOf(channels.keySet()),
         channels.values().stream().map(steps -> values(row, steps, end)).toArray(float[][]::new),
         null);

@@ -1,7 +1,7 @@
 package io.trainyard.data.sound;
 
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 
 /**
  * A decoded file of a dataset.
@@ -10,5 +10,4 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
  * @param group from a table beside it; 0 without one
  * @param peak the size of its largest sample
  */
-record Clip(
-    ArchivePath path, DestinationSplit split, String label, long group, int samples, float peak) {}
+record Clip(ArchivePath path, Split split, String label, long group, int samples, float peak) {}

@@ -37,6 +37,7 @@ final class ClipFiles {
           "WAV, MP3 or other",
           "wav",
           ImportNote.CLASSES_FROM_CLIP_NAMES,
+          ImportNote.DEEPER_CLIPS,
           ReasonCode.NO_CLIPS,
           ReasonCode.CLIPS_WITHOUT_CLASSES,
           true);

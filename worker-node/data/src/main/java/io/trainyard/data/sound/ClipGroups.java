@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.SeedMixer;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ final class ClipGroups {
     this.classes = classes;
     this.speakers = detects ? Speakers.of(clips, classes).orElse(List.of()) : List.of();
     clips.stream()
-        .filter(clip -> clip.split() == DestinationSplit.TRAINING)
+        .filter(clip -> clip.split() == Split.TRAINING)
         .forEach(clip -> trainingFiles.merge(stratum(clip), 1, Integer::sum));
   }
 
@@ -54,7 +54,7 @@ final class ClipGroups {
   /** One long recording for each class is a common start, and must be usable. */
   private boolean isApart(Clip clip) {
     return clip.group() == 0
-        && clip.split() == DestinationSplit.TRAINING
+        && clip.split() == Split.TRAINING
         && trainingFiles.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
   }
 
@@ -83,7 +83,7 @@ final class ClipGroups {
     Set<String> learned = new HashSet<>();
     List<String> tested = new ArrayList<>();
     for (int i = 0; i < clips.size(); i++) {
-      (clips.get(i).split() == DestinationSplit.TEST ? tested : learned).add(speakers.get(i));
+      (clips.get(i).split() == Split.TEST ? tested : learned).add(speakers.get(i));
     }
     learned.remove("");
     long known = tested.stream().filter(learned::contains).count();

@@ -10,7 +10,9 @@ import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItemSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -82,18 +84,19 @@ final class ClipStaging {
     for (int clip = 0; clip < clips.size(); clip++) {
       stage(clip);
     }
-    // The folders of speakers are not meant as classes, and other ones hold no pictures.
-    files.replaceDeeperFolders(groups.hasSpeakers() ? null : ImportNote.DEEPER_CLIPS);
+    // The folders of speakers are not meant as classes.
+    List<String> deeperFolders = files.takeDeeperFolderNotes();
+    files.notes().addAll(groups.hasSpeakers() ? List.of() : deeperFolders);
     files.notes().addAll(notes());
     files.warnings().addAll(groups.warnings(pieces));
-    FileStaging.Staged staged =
+    SplitItems staged =
         files.split(length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of());
     return files.toDataset(
         staged,
         DatasetKind.SOUND.key(),
-        items -> files.asNumbers(items, ItemShape.of(length), NumberFormat.FLOAT),
-        new SoundPreparation(length, staged.number(), staged.tags()),
-        FileStaging.Columns.NONE);
+        items -> StagedItemSource.unchanged(items, ItemShape.of(length), NumberFormat.FLOAT),
+        new SoundPreparation(length, files.numberLabel(), files.tagLabel()),
+        SplitItems.Preview.NONE);
   }
 
   private List<String> notes() {

@@ -17,15 +17,15 @@ import io.trainyard.data.threads.ComputeThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +45,15 @@ final class DecodedClips implements Closeable {
   private final class Decoding {
     private final ArchivePath path;
     private final SplitAndClass place;
-    private final SoundFile.Source source;
+    private final IOSupplier<InputStream> source;
     private final Path file;
     private int samples;
     private float peak;
     private boolean complete;
     private @Nullable String fault;
 
-    Decoding(ArchivePath path, SplitAndClass place, SoundFile.Source source) throws IOException {
+    Decoding(ArchivePath path, SplitAndClass place, IOSupplier<InputStream> source)
+        throws IOException {
       this.path = path;
       this.place = place;
       this.source = source;
@@ -93,7 +94,7 @@ final class DecodedClips implements Closeable {
           upload.test().get(),
           all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList());
     }
-    LeftOutFiles cutOff = new LeftOutFiles("", "");
+    LeftOutFiles cutOff = new LeftOutFiles();
     for (Decoding clip : all) {
       if (clip.fault != null) {
         files.faults().add(DatasetFault.ofFile(clip.path.toString(), clip.fault));
@@ -125,20 +126,7 @@ final class DecodedClips implements Closeable {
                   (path, place, entry) ->
                       all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
       List<Decoding> added = all.subList(first, all.size());
-      boolean cancelled =
-          ComputeThreads.shared()
-              .map(
-                  added.size(),
-                  MAX_THREADS,
-                  Thread.currentThread()::isInterrupted,
-                  (i, stopped) ->
-                      stopped.getAsBoolean()
-                          ? Optional.<Decoding>empty()
-                          : Optional.of(added.get(i).run()))
-              .isEmpty();
-      if (cancelled) {
-        throw new InterruptedIOException("the import was cancelled");
-      }
+      ComputeThreads.shared().mapUntilInterrupted(added, MAX_THREADS, Decoding::run);
     }
   }
 
@@ -157,13 +145,13 @@ final class DecodedClips implements Closeable {
   }
 
   /** Passes on the samples of one of the {@link #clips}, once. The last piece can be shorter. */
-  void take(int clip, int length, SoundFile.Pieces pieces) throws IOException {
+  void take(int clip, int length, IOConsumer<float[]> pieces) throws IOException {
     Path file = readable.get(clip).file;
     try (InputStream in = Files.newInputStream(file)) {
       for (int left = readable.get(clip).samples; left > 0; left -= length) {
         float[] piece = new float[Math.min(left, length)];
         ByteBuffer.wrap(in.readNBytes(piece.length * Float.BYTES)).asFloatBuffer().get(piece);
-        pieces.add(piece);
+        pieces.accept(piece);
       }
     }
     PatientFiles.delete(file);

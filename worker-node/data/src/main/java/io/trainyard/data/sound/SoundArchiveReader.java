@@ -6,34 +6,24 @@ import io.trainyard.contract.internal.sound.SoundNames;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
-import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.function.Predicate;
+import org.apache.commons.io.function.IOFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads archives of clips. One that makes a dataset without its sounds is read without them, as the
  * versions that knew no sounds did.
+ *
+ * @param others the readers of all other kinds
  */
-public final class SoundArchiveReader implements DataReader {
+public record SoundArchiveReader(IOFunction<Upload, ParsedDataset> others) implements DataReader {
   private static final int TEXTS_PER_CLIP = 4;
   private static final Logger LOG = LoggerFactory.getLogger(SoundArchiveReader.class);
-
-  private final WithoutSounds others;
-
-  /** The readers of all other kinds. */
-  public interface WithoutSounds {
-    ParsedDataset read(Upload upload) throws IOException;
-  }
-
-  public SoundArchiveReader(WithoutSounds others) {
-    this.others = others;
-  }
 
   @Override
   public boolean recognises(Upload upload) throws IOException {
@@ -72,23 +62,20 @@ public final class SoundArchiveReader implements DataReader {
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
     try {
-      return others.read(upload);
+      return others.apply(upload);
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.INVALID_DATASET) {
         throw e;
       }
       LOG.debug("Without its sounds, the archive is no dataset: {}", e.problem().detail());
     }
-    LabelChoice label = LabelChoice.of(upload.options());
-    ItemStaging staging = upload.openStaging();
-    FileStaging files =
-        new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
-    try (DecodedClips clips = new DecodedClips(upload, files)) {
-      clips.read();
-      return new ClipStaging(files, clips, upload.options()).toDataset();
-    } catch (IOException | RuntimeException e) {
-      staging.close();
-      throw e;
-    }
+    return FileStaging.read(
+        upload,
+        files -> {
+          try (DecodedClips clips = new DecodedClips(upload, files)) {
+            clips.read();
+            return new ClipStaging(files, clips, upload.options()).toDataset();
+          }
+        });
   }
 }

@@ -11,7 +11,6 @@ import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.StoredItem;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** Clips of sound. */
@@ -19,11 +18,6 @@ public record SoundData(SoundPreparation sound) implements DataKind {
   @Override
   public DatasetKind kind() {
     return DatasetKind.SOUND;
-  }
-
-  @Override
-  public List<String> columns() {
-    return List.of();
   }
 
   @Override

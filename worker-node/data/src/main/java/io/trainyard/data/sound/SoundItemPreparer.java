@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Converts sound files, or their samples, for one request. */
@@ -100,6 +101,13 @@ final class SoundItemPreparer implements ItemPreparer {
 
   @Override
   public PreparedItem prepare(Item item) {
+    return loudest(item).item();
+  }
+
+  /** The window of a sound that is answered. */
+  private record Loudest(PreparedItem item, boolean ofSeveral) {}
+
+  private Loudest loudest(Item item) {
     Window[] loudest = {new Window(0, new float[0], true)};
     WindowStream windows =
         new WindowStream(
@@ -128,19 +136,16 @@ final class SoundItemPreparer implements ItemPreparer {
     if (windows.count() > 1) {
       own.add(ImportNote.LOUDEST_WINDOW.sentence(seconds(used.from()), seconds(used.to())));
     }
-    return item(used, own);
+    return new Loudest(item(used, own), windows.count() > 1);
   }
 
   @Override
   public HeardClip heard(byte[] file) {
-    PreparedItem item = prepare(new Item.Picture(file, Invert.AUTO, Fit.AUTO));
-    float[] samples = item.content().numbers();
+    Loudest loudest = loudest(new Item.Picture(file, Invert.AUTO, Fit.AUTO));
+    float[] samples = loudest.item().content().numbers();
     byte[] wav = PlainWav.of(Arrays.copyOf(samples, SoundPreparation.length(samples)));
-    boolean longer =
-        item.notes().stream()
-            .flatMap(note -> ImportNote.find(note).stream())
-            .anyMatch(found -> found.note() == ImportNote.LOUDEST_WINDOW);
-    return new HeardClip(Base64.getEncoder().encodeToString(wav), longer, item.notes());
+    return new HeardClip(
+        Base64.getEncoder().encodeToString(wav), loudest.ofSeveral(), loudest.item().notes());
   }
 
   private void addSamples(Item.Values item, WindowStream windows) throws IOException {
@@ -154,7 +159,7 @@ final class SoundItemPreparer implements ItemPreparer {
       if (item.lists() > 1 || !(ClipWindows.peak(piece) <= 2)) {
         throw noSound();
       }
-      windows.add(piece);
+      windows.accept(piece);
     }
   }
 
@@ -170,10 +175,7 @@ final class SoundItemPreparer implements ItemPreparer {
   @Override
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
-    byte[] start;
-    try (InputStream in = Files.newInputStream(file.path())) {
-      start = in.readNBytes(2);
-    }
+    byte[] start = file.start(2);
     if (Arrays.equals(start, new byte[] {'P', 'K'})) {
       long seconds = freeSound.toSeconds() + Files.size(file.path()) / BYTES_PER_SECOND;
       samplesLeft = seconds * SoundPreparation.RATE;
@@ -204,7 +206,7 @@ final class SoundItemPreparer implements ItemPreparer {
 
   /** Adds an item for each window of a file, and one without an answer if it cannot be read. */
   private void answer(
-      String file, UnaryOperator<List<String>> row, SoundFile.Source source, ItemSink sink)
+      String file, UnaryOperator<List<String>> row, IOSupplier<InputStream> source, ItemSink sink)
       throws IOException {
     WindowStream windows =
         new WindowStream(

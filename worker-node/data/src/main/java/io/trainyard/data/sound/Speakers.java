@@ -1,8 +1,10 @@
 package io.trainyard.data.sound;
 
 import io.trainyard.data.archive.SplitName;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.item.Split;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,11 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds the speakers that the paths of clips name. */
-final class Speakers {
+record Speakers(List<Clip> clips, boolean classes) {
   /** Each class needs one for the training, the validation and the test. */
   static final int MIN_GROUPS = 3;
 
   private static final int MAX_WORDS = 8;
+  private static final double MIN_CLASSES_OF_SPEAKER = 1.5;
   private static final String NO_HASH = "_nohash_";
   private static final Pattern WORDS = Pattern.compile("[\\s._-]+");
 
@@ -32,14 +35,6 @@ final class Speakers {
       Pattern.compile(
           "(?i)(take|t|try|rec|recording|clip|sample|audio|sound|file|part|seg|segment|chunk|rep|"
               + "trial|fold|batch|aug|v|version|no|nr|aufnahme)[\\s._-]*\\d*|\\p{L}");
-
-  private final List<Clip> clips;
-  private final boolean classes;
-
-  private Speakers(List<Clip> clips, boolean classes) {
-    this.clips = clips;
-    this.classes = classes;
-  }
 
   /**
    * A speaker for each clip, which is "" if its path names none. Empty unless there are enough of
@@ -115,21 +110,28 @@ final class Speakers {
     List<String> names = clips.stream().map(speaker).toList();
     Map<String, Set<String>> ofClass = new HashMap<>();
     for (int i = 0; i < names.size(); i++) {
-      if (clips.get(i).split() == DestinationSplit.TRAINING && !names.get(i).isEmpty()) {
+      if (clips.get(i).split() == Split.TRAINING && !names.get(i).isEmpty()) {
         ofClass
             .computeIfAbsent(classes ? clips.get(i).label() : "", unused -> new HashSet<>())
             .add(names.get(i));
       }
     }
-    long different = ofClass.values().stream().flatMap(Set::stream).distinct().count();
-    long pairs = ofClass.values().stream().mapToLong(Set::size).sum();
-    int unnamed = Collections.frequency(names, "");
+    boolean enoughForSplits =
+        !ofClass.isEmpty() && ofClass.values().stream().allMatch(some -> some.size() >= MIN_GROUPS);
+    int named = names.size() - Collections.frequency(names, "");
+    boolean recur = new HashSet<>(names).size() < named;
     boolean found =
-        !ofClass.isEmpty()
-            && 10L * unnamed <= names.size()
-            && new HashSet<>(names).size() < names.size() - unnamed
-            && ofClass.values().stream().allMatch(some -> some.size() >= MIN_GROUPS)
-            && (!shared || !classes || 2 * pairs >= 3 * different);
+        enoughForSplits
+            && Shares.isNearlyAll(named, names.size())
+            && recur
+            && (!shared || !classes || spanClasses(ofClass.values()));
     return found ? Optional.of(names) : Optional.empty();
+  }
+
+  /** Whether a name occurs in more than one class on average, as speakers do who say all words. */
+  private static boolean spanClasses(Collection<Set<String>> namesOfClasses) {
+    long different = namesOfClasses.stream().flatMap(Set::stream).distinct().count();
+    long inClasses = namesOfClasses.stream().mapToLong(Set::size).sum();
+    return inClasses >= MIN_CLASSES_OF_SPEAKER * different;
   }
 }

@@ -1,17 +1,17 @@
 package io.trainyard.data.sound;
 
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.data.sound.file.SoundFile;
 import io.trainyard.data.sound.file.UnreadableSoundException;
 import java.io.IOException;
 import java.util.Arrays;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Turns the pieces of a new sound into windows. The last one ends with the sound, so that it is as
  * long as the others. Not thread-safe.
  */
-final class WindowStream implements SoundFile.Pieces {
-  private final Receiver receiver;
+final class WindowStream implements IOConsumer<float[]> {
+  private final IOConsumer<Window> receiver;
   private float[] last = new float[0];
   private long samples;
   private int count;
@@ -35,16 +35,12 @@ final class WindowStream implements SoundFile.Pieces {
     }
   }
 
-  interface Receiver {
-    void add(Window window) throws IOException;
-  }
-
-  WindowStream(Receiver receiver) {
+  WindowStream(IOConsumer<Window> receiver) {
     this.receiver = receiver;
   }
 
   @Override
-  public void add(float[] piece) throws IOException {
+  public void accept(float[] piece) throws IOException {
     // What an encoder appends to a clip that fits is no window of its own.
     if (samples > 0 && piece.length < SoundPreparation.MIN_SAMPLES) {
       return;
@@ -67,7 +63,7 @@ final class WindowStream implements SoundFile.Pieces {
 
   private void pass(boolean whole) throws IOException {
     count++;
-    receiver.add(new Window(samples - last.length, last, whole));
+    receiver.accept(new Window(samples - last.length, last, whole));
   }
 
   int count() {

@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.HoldOut;
@@ -18,20 +19,15 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** The items of an upload that the network cannot tell apart, and the warnings about them. */
-public final class EqualItems {
+/**
+ * The items of an upload that the network cannot tell apart, and the warnings about them.
+ *
+ * @param groups as {@link Groups} describes them
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record EqualItems(StagedPool pool, int[] groups, String table) {
   private static final int MIN_GROUPS = 6;
   private static final int MIN_GROUPS_OF_CLASS = 3;
-
-  private final StagedPool pool;
-  private final int[] groups;
-  private final String table;
-
-  private EqualItems(StagedPool pool, int[] groups, String table) {
-    this.pool = pool;
-    this.groups = groups;
-    this.table = table;
-  }
 
   /**
    * Reads each item once. Among two million items, the chance that two different ones get the same
@@ -58,18 +54,12 @@ public final class EqualItems {
     EqualItems equal = find(choice.pool(), "");
     ImportNote copies = equal.noteFor(choice.holdOut());
     warnings.addAll(equal.warnings(copies, items -> 0));
-    int[] joined =
-        copies == ImportNote.EQUAL_ITEMS ? Groups.joined(related, equal.groups()) : related;
-    int before = Groups.count(related, related.length);
-    // A flat window that many blocks have would chain them all together.
-    return before == related.length || 2 * Groups.count(joined, joined.length) >= before
-        ? joined
-        : related;
-  }
-
-  /** The live array, as {@link Groups} describes it. */
-  public int[] groups() {
-    return groups;
+    if (copies != ImportNote.EQUAL_ITEMS) {
+      return related;
+    }
+    return Groups.areSingle(related)
+        ? Groups.joined(related, equal.groups())
+        : Groups.joinedUnlessChained(related, equal.groups());
   }
 
   /** Whether enough items differ that all splits can have their own. */
@@ -77,7 +67,7 @@ public final class EqualItems {
     int different = Groups.count(groups, pool.unsplit());
     int needed = Math.max(MIN_GROUPS, MIN_GROUPS_OF_CLASS * pool.classes().size());
     return different >= needed
-        || (2 * different > pool.unsplit() && different > pool.classes().size());
+        || (Shares.isMost(different, pool.unsplit()) && different > pool.classes().size());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.trainyard.data.split;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.StagedPool;
@@ -38,6 +39,15 @@ public final class Groups {
     return groups;
   }
 
+  /**
+   * Joins related items with equal ones, unless that leaves fewer than half of the groups: a flat
+   * window or a row of zeros that many have would chain them all together.
+   */
+  public static int[] joinedUnlessChained(int[] related, int[] equal) {
+    int[] joined = joined(related, equal);
+    return Shares.isHalfOrMore(count(joined), count(related)) ? joined : related;
+  }
+
   /** Items are a group if a chain of groups of either kind connects them. */
   public static int[] joined(int[] some, int[] others) {
     int[] groups = some.clone();
@@ -48,6 +58,15 @@ public final class Groups {
     }
     Arrays.setAll(groups, item -> root(groups, item));
     return groups;
+  }
+
+  public static int count(int[] groups) {
+    return count(groups, groups.length);
+  }
+
+  /** Whether each item is its own group. */
+  public static boolean areSingle(int[] groups) {
+    return count(groups) == groups.length;
   }
 
   /** The number of groups among the first items. */

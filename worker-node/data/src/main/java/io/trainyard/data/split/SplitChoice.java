@@ -103,7 +103,7 @@ public record SplitChoice(StagedPool pool, HoldOut holdOut) {
   private int[] ranksOfLabels() throws IOException {
     double[] labels = new double[pool.unsplit()];
     for (int item = 0; item < labels.length; item++) {
-      labels[item] = pool.number(item);
+      labels[item] = pool.labelValue(item);
     }
     return Groups.ranks(labels);
   }

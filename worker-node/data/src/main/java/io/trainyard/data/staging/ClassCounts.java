@@ -12,35 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The number of items of each class. Immutable. */
-public final class ClassCounts {
+/**
+ * The number of items of each class. Nobody changes the arrays.
+ *
+ * @param testItems with tags, the items of the classes need not add up to it
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record ClassCounts(List<String> names, long[] training, long[] test, long testItems) {
   private static final int MAX_NAMED = 10;
   private static final int MAX_IMBALANCE = 10;
-
-  private final List<String> names;
-  private final long[] training;
-  private final long[] test;
-  private final long testItems;
 
   /** Takes the numbers of training and test items of each class, in the order of the names. */
   public ClassCounts(List<String> names, long[] training, long[] test) {
     this(names, training, test, Arrays.stream(test).sum());
-  }
-
-  /** For tags, whose items need not add up to all test items. */
-  public ClassCounts(List<String> names, long[] training, long[] test, long testItems) {
-    this.testItems = testItems;
-    this.names = List.copyOf(names);
-    this.training = training.clone();
-    this.test = test.clone();
-  }
-
-  long testItems() {
-    return testItems;
-  }
-
-  public List<String> names() {
-    return names;
   }
 
   public List<ClassCount> counts() {
@@ -76,11 +60,9 @@ public final class ClassCounts {
             .filter(i -> training[i] == 1 && test[i] == 0)
             .mapToObj(names::get)
             .toList();
-    if (!single.isEmpty()) {
-      ImportNote note =
-          single.size() == 1 ? ImportNote.CLASS_WITH_ONE_ITEM : ImportNote.CLASSES_WITH_ONE_ITEM;
-      warnings.add(note.sentence(Words.some(single, MAX_NAMED)));
-    }
+    ImportNote note =
+        single.size() == 1 ? ImportNote.CLASS_WITH_ONE_ITEM : ImportNote.CLASSES_WITH_ONE_ITEM;
+    NamingNotes.of(note, single, MAX_NAMED).ifPresent(warnings::add);
     imbalance().ifPresent(warnings::add);
     return warnings;
   }

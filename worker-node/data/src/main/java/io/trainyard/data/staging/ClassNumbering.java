@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Numbers classes in the order in which they appear. Afterwards it sorts them, so that their final
@@ -89,22 +88,12 @@ public final class ClassNumbering {
     return joined(groups);
   }
 
-  /** Returns the groups of names that have become one class. */
-  List<String> mergedNames() {
-    return joined(spellings);
-  }
-
   /** Names those that are similar, or were merged. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    List<String> similar = similarNames();
-    if (!similar.isEmpty()) {
-      warnings.add(ImportNote.SIMILAR_CLASSES.sentence(Words.some(similar, MAX_NAMED)));
-    }
-    List<String> merged = mergedNames();
-    if (!merged.isEmpty()) {
-      warnings.add(ImportNote.CLASSES_MERGED.sentence(Words.some(merged, MAX_NAMED)));
-    }
+    NamingNotes.of(ImportNote.SIMILAR_CLASSES, similarNames(), MAX_NAMED).ifPresent(warnings::add);
+    NamingNotes.of(ImportNote.CLASSES_MERGED, joined(spellings), MAX_NAMED)
+        .ifPresent(warnings::add);
     return warnings;
   }
 
@@ -124,10 +113,7 @@ public final class ClassNumbering {
   /** For each number by appearance, the class's final number. */
   public int[] sortedPositions() {
     List<String> ordered = sortedNames();
-    Map<String, Integer> positions = new LinkedHashMap<>();
-    IntStream.range(0, ordered.size())
-        .forEach(position -> positions.put(ordered.get(position), position));
-    return numbers.keySet().stream().mapToInt(positions::get).toArray();
+    return numbers.keySet().stream().mapToInt(ordered::indexOf).toArray();
   }
 
   private static boolean isNumber(String name) {

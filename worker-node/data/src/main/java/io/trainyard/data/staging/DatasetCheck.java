@@ -20,7 +20,8 @@ public final class DatasetCheck {
    *
    * @param numbers whether the label is a number or tags, so that there are no classes to check
    */
-  public static List<String> check(ItemStaging staging, DatasetFaults faults, boolean numbers) {
+  public static List<String> check(ItemStaging staging, boolean numbers) {
+    DatasetFaults faults = staging.faults();
     checkFaults(staging, faults);
     if (numbers) {
       checkSize(staging, faults);

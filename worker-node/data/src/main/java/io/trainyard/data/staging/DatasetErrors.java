@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the INVALID_DATASET exceptions for files that are rejected as a whole. */
+/** Creates the exceptions for files that are rejected as a whole, and for new items. */
 public final class DatasetErrors {
   private DatasetErrors() {}
 
@@ -29,6 +29,11 @@ public final class DatasetErrors {
     return TrainyardException.of(ErrorCode.INVALID_DATASET, CodedReason.of(code, values));
   }
 
+  /** An item for a prediction does not fit the model. */
+  public static TrainyardException invalidItem(ReasonCode code, Object... values) {
+    return TrainyardException.of(ErrorCode.INVALID_ITEM, CodedReason.of(code, values));
+  }
+
   public static TrainyardException damagedFile(String name, Throwable cause) {
     CodedReason reason = CodedReason.of(ReasonCode.FILE_DAMAGED, name);
     return invalidFile(reason.sentence(), cause).withReason(ReasonCode.FILE_DAMAGED, name);
@@ -42,19 +47,14 @@ public final class DatasetErrors {
 
   /** An upload option does not fit the file. */
   public static TrainyardException invalidOption(String field, String sentence) {
-    return new TrainyardException(
-        Problem.of(ErrorCode.INVALID_DATASET, sentence, field, null), null);
+    return TrainyardException.ofField(ErrorCode.INVALID_DATASET, field, sentence);
   }
 
-  /**
-   * An upload option is needed.
-   *
-   * @param values the values of the option that fit the file
-   */
-  public static TrainyardException missingOption(
-      String field, String sentence, List<String> values) {
-    Problem problem = Problem.of(ErrorCode.INVALID_DATASET, sentence, field, null);
-    return new TrainyardException(values.isEmpty() ? problem : problem.withChoices(values), null);
+  /** Asks for the option label, and offers these columns. */
+  public static TrainyardException unclearLabel(String question, List<String> columns) {
+    Problem problem = Problem.of(ErrorCode.INVALID_DATASET, question, "label", null);
+    return new TrainyardException(columns.isEmpty() ? problem : problem.withChoices(columns), null)
+        .withReason(ReasonCode.CLASSES_UNCLEAR);
   }
 
   /**

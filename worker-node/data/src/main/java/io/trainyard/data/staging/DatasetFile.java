@@ -1,5 +1,8 @@
 package io.trainyard.data.staging;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -16,5 +19,12 @@ public record DatasetFile(Path path, String name, Set<String> labelLists) {
 
   public DatasetFile withLabelLists(Set<String> columns) {
     return new DatasetFile(path, name, columns);
+  }
+
+  /** Its first bytes, which tell its format; fewer if it is shorter. */
+  public byte[] start(int bytes) throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      return in.readNBytes(bytes);
+    }
   }
 }

@@ -1,11 +1,10 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,29 +14,24 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the items of an upload in a temporary file for each split. One thread writes. Closing it
  * deletes the files.
  */
-public final class ItemStaging implements AutoCloseable {
-  /** The split that an item is added to. */
-  public enum DestinationSplit {
-    TRAINING,
-    VALIDATION,
-    TEST
-  }
+public final class ItemStaging implements Closeable {
 
-  private final Map<DestinationSplit, StagedItemFile> files;
+  private final Map<Split, StagedItemFile> files = new EnumMap<>(Split.class);
   private final HoldOut holdOut;
   private final ClassNumbering classes = new ClassNumbering();
+  private final DatasetFaults faults = new DatasetFaults();
   private final Path folder;
-  private @Nullable Path groupsFile;
+  private final List<Closeable> temporary = new ArrayList<>();
 
-  private ItemStaging(Map<DestinationSplit, StagedItemFile> files, Path folder, HoldOut holdOut) {
-    this.files = files;
+  private ItemStaging(Path folder, HoldOut holdOut) {
+
     this.folder = folder;
     this.holdOut = holdOut;
   }
@@ -51,10 +45,11 @@ public final class ItemStaging implements AutoCloseable {
    */
   public static ItemStaging open(Path folder, StagingLimits limits, HoldOut holdOut)
       throws IOException {
-    ItemStaging staging = new ItemStaging(new EnumMap<>(DestinationSplit.class), folder, holdOut);
+    ItemStaging staging = new ItemStaging(folder, holdOut);
     try {
-      for (DestinationSplit split : DestinationSplit.values()) {
+      for (Split split : Split.values()) {
         staging.files.put(split, new StagedItemFile(folder, limits));
+        staging.temporary.add(staging.file(split));
       }
       return staging;
     } catch (IOException e) {
@@ -63,14 +58,14 @@ public final class ItemStaging implements AutoCloseable {
     }
   }
 
-  public void add(DestinationSplit split, String className, byte[] item, ItemOrigin origin)
+  public void add(Split split, String className, byte[] item, ItemOrigin origin)
       throws IOException {
     add(split, className, item);
     file(split).add(origin);
   }
 
   /** For a format whose items have no origins. */
-  public void add(DestinationSplit split, String className, byte[] item) throws IOException {
+  public void add(Split split, String className, byte[] item) throws IOException {
     file(split).add(classes.numberOf(className), item);
   }
 
@@ -88,95 +83,48 @@ public final class ItemStaging implements AutoCloseable {
       throws IOException {
     List<StagedItems> items = new ArrayList<>();
     List<OriginFile> origins = new ArrayList<>();
-    for (DestinationSplit split : DestinationSplit.values()) {
-      items.add(file(split).items(itemBytes, classes.sortedPositions()));
+    for (Split split : Split.values()) {
+      items.add(file(split).items(itemBytes, numberLabel, classes.sortedPositions()));
       origins.add(file(split).origins());
     }
-    return new StagedPool(items, origins, classes.sortedNames(), numberLabel, tags);
+    return new StagedPool(items, origins, classes.sortedNames(), tags);
   }
 
   /** Puts the groups of the pool's items on the disk, where they wait for the packing. */
   public StagedGroups keep(int[] groups, boolean byTime) throws IOException {
-    groupsFile = Files.createTempFile(folder, "groups-", ".staged");
-    return StagedGroups.write(groupsFile, groups, byTime);
+    Path file = Files.createTempFile(folder, "groups-", ".staged");
+    temporary.add(() -> PatientFiles.delete(file));
+    return StagedGroups.write(file, groups, byTime);
   }
 
   public long items() {
     return files.values().stream().mapToLong(StagedItemFile::items).sum();
   }
 
-  private StagedItemFile file(DestinationSplit split) {
+  private StagedItemFile file(Split split) {
     return Objects.requireNonNull(files.get(split));
+  }
+
+  /** The items that were left out. */
+  public DatasetFaults faults() {
+    return faults;
   }
 
   public ClassNumbering classes() {
     return classes;
   }
 
-  /** Returns the training items. No items can be added afterwards. */
-  public IndexedItems training(ItemShape shape, NumberFormat format) throws IOException {
-    return new StagedItemSource(trainingItems(shape.size() * format.bytes()), shape, format);
-  }
-
-  /** Returns the validation items, or empty if there are none. */
-  public Optional<IndexedItems> validation(ItemShape shape, NumberFormat format)
-      throws IOException {
-    return items(DestinationSplit.VALIDATION, shape.size() * format.bytes())
-        .map(items -> new StagedItemSource(items, shape, format));
-  }
-
-  /** Returns the test items, or empty if there are none. */
-  public Optional<IndexedItems> test(ItemShape shape, NumberFormat format) throws IOException {
-    return testItems(shape.size() * format.bytes())
-        .map(items -> new StagedItemSource(items, shape, format));
-  }
-
-  /** Returns the training items as they were added. No items can be added afterwards. */
-  public StagedItems trainingItems(int itemBytes) throws IOException {
-    return file(DestinationSplit.TRAINING).items(itemBytes, classes.sortedPositions());
-  }
-
-  /** Returns the validation items as they were added, or empty if there are none. */
-  public Optional<StagedItems> validationItems(int itemBytes) throws IOException {
-    return items(DestinationSplit.VALIDATION, itemBytes);
-  }
-
-  /** Returns the test items as they were added, or empty if there are none. */
-  public Optional<StagedItems> testItems(int itemBytes) throws IOException {
-    return items(DestinationSplit.TEST, itemBytes);
-  }
-
-  private Optional<StagedItems> items(DestinationSplit split, int itemBytes) throws IOException {
-    return file(split).items() == 0
-        ? Optional.empty()
-        : Optional.of(file(split).items(itemBytes, classes.sortedPositions()));
-  }
-
   /** Returns the number of items of each class, in the final order of the classes. */
   public ClassCounts balance() {
     int[] positions = classes.sortedPositions();
-    long[] training = file(DestinationSplit.TRAINING).counts(positions);
-    long[] validation = file(DestinationSplit.VALIDATION).counts(positions);
+    long[] training = file(Split.TRAINING).counts(positions);
+    long[] validation = file(Split.VALIDATION).counts(positions);
     Arrays.setAll(training, i -> training[i] + validation[i]);
-    return new ClassCounts(
-        classes.sortedNames(), training, file(DestinationSplit.TEST).counts(positions));
+    return new ClassCounts(classes.sortedNames(), training, file(Split.TEST).counts(positions));
   }
 
   @Override
   public void close() throws IOException {
-    IOException failure = null;
-    for (StagedItemFile file : files.values()) {
-      try {
-        file.close();
-      } catch (IOException e) {
-        failure = e;
-      }
-    }
-    if (groupsFile != null) {
-      PatientFiles.delete(groupsFile);
-    }
-    if (failure != null) {
-      throw failure;
-    }
+    IOUtils.close(temporary.toArray(Closeable[]::new));
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.IndexedItems;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -44,14 +45,8 @@ public record ParsedDataset(
     @Nullable Preparation preparation,
     List<ColumnPreview> tableColumns,
     Arrangement arrangement,
-    StagedFiles stagedFiles)
+    Closeable stagedFiles)
     implements AutoCloseable {
-
-  /** The dataset's files on disk. */
-  public interface StagedFiles extends AutoCloseable {
-    @Override
-    void close() throws IOException;
-  }
 
   public ParsedDataset {
     features = List.copyOf(features);

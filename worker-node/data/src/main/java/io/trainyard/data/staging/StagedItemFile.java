@@ -4,6 +4,7 @@ import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -11,13 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary file of items: first written item by item, then read in any order. Only the classes
  * of the items are in memory, two bytes for each. One thread writes. Closing it deletes the file.
  */
-final class StagedItemFile implements AutoCloseable {
+final class StagedItemFile implements Closeable {
   private static final int BUFFER = 1 << 16;
 
   private final Path file;
@@ -84,23 +86,17 @@ final class StagedItemFile implements AutoCloseable {
   }
 
   /** Finishes writing and returns the items in the order in which they were added. */
-  StagedItems items(int itemBytes, int[] positions) throws IOException {
+  StagedItems items(int itemBytes, boolean numberLabel, int[] positions) throws IOException {
     out.close();
     if (reading == null) {
       reading = FileChannel.open(file, StandardOpenOption.READ);
     }
-    return new StagedItems(reading, itemBytes, Arrays.copyOf(labels, items), positions);
+    return new StagedItems(
+        reading, itemBytes, numberLabel, Arrays.copyOf(labels, items), positions);
   }
 
   @Override
   public void close() throws IOException {
-    try (origins) {
-      out.close();
-      if (reading != null) {
-        reading.close();
-      }
-    } finally {
-      PatientFiles.delete(file);
-    }
+    IOUtils.close(out, reading, origins, () -> PatientFiles.delete(file));
   }
 }

@@ -4,34 +4,22 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
 
 /**
  * Reads the items of a file, all of the same size, as they were added. Thread-safe. Closing its
  * {@link StagedItemFile} closes the file.
+ *
+ * @param numberLabel whether each item ends with its label, and all are of one class
+ * @param labels the number of each item's class in the order of appearance
+ * @param sortedPositions for each of these numbers, the class's final number
  */
-public final class StagedItems {
-  private final FileChannel file;
-  private final int itemBytes;
-  private final short[] labels;
-  private final int[] sortedPositions;
-
-  /**
-   * @param labels the number of each item's class in the order of appearance
-   * @param sortedPositions for each of these numbers, the class's final number
-   */
-  StagedItems(FileChannel file, int itemBytes, short[] labels, int[] sortedPositions) {
-    this.file = file;
-    this.itemBytes = itemBytes;
-    this.labels = labels;
-    this.sortedPositions = sortedPositions.clone();
-  }
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record StagedItems(
+    FileChannel file, int itemBytes, boolean numberLabel, short[] labels, int[] sortedPositions) {
 
   public long items() {
     return labels.length;
-  }
-
-  public int itemBytes() {
-    return itemBytes;
   }
 
   public int classes() {
@@ -45,16 +33,24 @@ public final class StagedItems {
 
   /** Writes the bytes of an item to the buffer. */
   public void read(long index, ByteBuffer into) throws IOException {
-    if (index < 0 || index >= labels.length) {
-      throw new IndexOutOfBoundsException("item " + index + " of " + labels.length);
-    }
+    Objects.checkIndex(index, labels.length);
     int end = into.limit();
     fill(index * itemBytes, into.limit(into.position() + itemBytes));
     into.limit(end);
   }
 
-  /** Reads only the last eight bytes of an item. */
-  public double lastDouble(long index) throws IOException {
+  /** The bytes of an item in a new buffer. */
+  public ByteBuffer get(long index) throws IOException {
+    ByteBuffer item = ByteBuffer.allocate(itemBytes);
+    read(index, item);
+    return item.flip();
+  }
+
+  /** The number that ends an item, or else its class. */
+  public double labelValue(long index) throws IOException {
+    if (!numberLabel) {
+      return label(index);
+    }
     ByteBuffer last = ByteBuffer.allocate(Double.BYTES);
     fill((index + 1) * itemBytes - Double.BYTES, last);
     return last.getDouble(0);

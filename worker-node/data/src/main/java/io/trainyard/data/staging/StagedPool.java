@@ -4,10 +4,10 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,22 +17,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param parts the items of these three
  * @param origins for each part
- * @param numberLabel whether each item ends with its label, and all are of one class
  * @param tags those of each item, if they are the label; all items are then of one class
  */
 public record StagedPool(
-    List<StagedItems> parts,
-    List<OriginFile> origins,
-    List<String> classes,
-    boolean numberLabel,
-    @Nullable Tags tags) {
-  private static final List<DestinationSplit> SPLITS =
-      List.of(DestinationSplit.TRAINING, DestinationSplit.VALIDATION, DestinationSplit.TEST);
+    List<StagedItems> parts, List<OriginFile> origins, List<String> classes, @Nullable Tags tags) {
+
+  private static final List<Split> SPLITS = List.of(Split.values());
 
   /** Gives the tags of the items of each split. */
   @FunctionalInterface
   public interface Tags {
-    Set<String> of(DestinationSplit split, int item);
+    Set<String> of(Split split, int item);
+  }
+
+  /** The items that are still to be split. */
+  public StagedItems training() {
+    return parts.get(0);
+  }
+
+  /** Those of a given validation set. */
+  public Optional<StagedItems> validation() {
+    return hasValidation() ? Optional.of(parts.get(1)) : Optional.empty();
+  }
+
+  public Optional<StagedItems> test() {
+    return hasTest() ? Optional.of(parts.get(2)) : Optional.empty();
+  }
+
+  public boolean numberLabel() {
+    return training().numberLabel();
   }
 
   /** Empty for other labels. */
@@ -66,9 +79,9 @@ public record StagedPool(
     return parts.get(partOf(item)).label(indexOf(item));
   }
 
-  /** The label if it is a number. */
-  public double number(int item) throws IOException {
-    return parts.get(partOf(item)).lastDouble(indexOf(item));
+  /** The label if it is a number, or else the class. */
+  public double labelValue(int item) throws IOException {
+    return parts.get(partOf(item)).labelValue(indexOf(item));
   }
 
   public ByteBuffer buffer() {
@@ -78,7 +91,7 @@ public record StagedPool(
   /** Makes a {@link #buffer} hold an item without its label. */
   public void readInputs(int item, ByteBuffer into) throws IOException {
     parts.get(partOf(item)).read(indexOf(item), into.clear());
-    into.flip().limit(into.limit() - (numberLabel ? Double.BYTES : 0));
+    into.flip().limit(into.limit() - (numberLabel() ? Double.BYTES : 0));
   }
 
   public ItemOrigin origin(int item) throws IOException {

@@ -7,6 +7,9 @@ package io.trainyard.data.staging;
  * @param diskSpaceCheck called every 64 MB; throws if the disk has no space left
  */
 public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {
+  /** For the files of an upload, also for unpacked IDX files: 64 GiB. */
+  public static final long MAX_FILE_BYTES = 64L << 30;
+
   private static final long STEP = 64L << 20;
 
   /** Throws if the growth from one size to the other is too much. */

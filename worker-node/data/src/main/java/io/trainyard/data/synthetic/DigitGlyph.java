@@ -11,55 +11,22 @@ import java.util.List;
 record DigitGlyph(List<double[]> strokes) {
   private static final int ARC_STEPS = 12;
 
-  static List<DigitGlyph> digits() {
-    return List.of(zero(), one(), two(), three(), four(), five(), six(), seven(), eight(), nine());
-  }
+  /** In the order of their labels. */
+  static final List<DigitGlyph> DIGITS =
+      List.of(
+          of(arc(0.5, 0.5, 0.32, 0.45, 0, 360)),
+          of(line(0.32, 0.22, 0.52, 0.05, 0.52, 0.95)),
+          of(arc(0.5, 0.3, 0.3, 0.25, 190, 395), line(0.75, 0.44, 0.2, 0.94, 0.82, 0.94)),
+          of(arc(0.47, 0.28, 0.28, 0.23, 200, 450), arc(0.47, 0.72, 0.32, 0.23, 270, 520)),
+          of(line(0.62, 0.05, 0.16, 0.64, 0.86, 0.64), line(0.66, 0.4, 0.66, 0.96)),
+          of(line(0.78, 0.06, 0.28, 0.06, 0.24, 0.46), arc(0.47, 0.67, 0.31, 0.27, 230, 510)),
+          of(line(0.68, 0.04, 0.4, 0.28, 0.22, 0.62), arc(0.49, 0.69, 0.28, 0.26, 0, 360)),
+          of(line(0.18, 0.07, 0.82, 0.07, 0.42, 0.96)),
+          of(arc(0.5, 0.27, 0.25, 0.22, 0, 360), arc(0.5, 0.72, 0.3, 0.24, 0, 360)),
+          of(arc(0.5, 0.31, 0.28, 0.26, 0, 360), line(0.78, 0.34, 0.74, 0.6, 0.56, 0.96)));
 
-  private static DigitGlyph zero() {
-    return new DigitGlyph(List.of(arc(0.5, 0.5, 0.32, 0.45, 0, 360)));
-  }
-
-  private static DigitGlyph one() {
-    return new DigitGlyph(List.of(line(0.32, 0.22, 0.52, 0.05, 0.52, 0.95)));
-  }
-
-  private static DigitGlyph two() {
-    return new DigitGlyph(
-        List.of(arc(0.5, 0.3, 0.3, 0.25, 190, 395), line(0.75, 0.44, 0.2, 0.94, 0.82, 0.94)));
-  }
-
-  private static DigitGlyph three() {
-    return new DigitGlyph(
-        List.of(arc(0.47, 0.28, 0.28, 0.23, 200, 450), arc(0.47, 0.72, 0.32, 0.23, 270, 520)));
-  }
-
-  private static DigitGlyph four() {
-    return new DigitGlyph(
-        List.of(line(0.62, 0.05, 0.16, 0.64, 0.86, 0.64), line(0.66, 0.4, 0.66, 0.96)));
-  }
-
-  private static DigitGlyph five() {
-    return new DigitGlyph(
-        List.of(line(0.78, 0.06, 0.28, 0.06, 0.24, 0.46), arc(0.47, 0.67, 0.31, 0.27, 230, 510)));
-  }
-
-  private static DigitGlyph six() {
-    return new DigitGlyph(
-        List.of(line(0.68, 0.04, 0.4, 0.28, 0.22, 0.62), arc(0.49, 0.69, 0.28, 0.26, 0, 360)));
-  }
-
-  private static DigitGlyph seven() {
-    return new DigitGlyph(List.of(line(0.18, 0.07, 0.82, 0.07, 0.42, 0.96)));
-  }
-
-  private static DigitGlyph eight() {
-    return new DigitGlyph(
-        List.of(arc(0.5, 0.27, 0.25, 0.22, 0, 360), arc(0.5, 0.72, 0.3, 0.24, 0, 360)));
-  }
-
-  private static DigitGlyph nine() {
-    return new DigitGlyph(
-        List.of(arc(0.5, 0.31, 0.28, 0.26, 0, 360), line(0.78, 0.34, 0.74, 0.6, 0.56, 0.96)));
+  private static DigitGlyph of(double[]... strokes) {
+    return new DigitGlyph(List.of(strokes));
   }
 
   private static double[] line(double... points) {

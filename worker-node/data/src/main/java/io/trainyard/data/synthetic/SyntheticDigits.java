@@ -4,36 +4,22 @@ import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SeedMixer;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /**
  * Generates handwriting-like digits in MNIST's format, 28x28 grey. Each one has a random rotation,
  * slant, size, position, line width, wobble and noise, and sometimes a stray line. The same seed
  * and index give the same item and label on every machine. Thread-safe.
+ *
+ * @param seed training and test sets must use different ones
  */
-public final class SyntheticDigits implements IndexedItems {
+public record SyntheticDigits(long items, long seed) implements IndexedItems {
   public static final long TRAINING_ITEMS = 60_000;
   public static final long TEST_ITEMS = 10_000;
   private static final int SIDE = 28;
   private static final ItemShape SHAPE = ItemShape.of(SIDE, SIDE);
   private static final double BOX = 20;
   private static final long LABEL_SALT = 0x4C4142454CL;
-
-  private final List<DigitGlyph> digitGlyphs = DigitGlyph.digits();
-  private final long items;
-  private final long seed;
-
-  /** Training and test sets must use different seeds. */
-  public SyntheticDigits(long items, long seed) {
-    this.items = items;
-    this.seed = seed;
-  }
-
-  @Override
-  public long items() {
-    return items;
-  }
 
   @Override
   public ItemShape itemShape() {
@@ -42,13 +28,13 @@ public final class SyntheticDigits implements IndexedItems {
 
   @Override
   public int classes() {
-    return digitGlyphs.size();
+    return DigitGlyph.DIGITS.size();
   }
 
   @Override
   public int label(long index) {
     return (int)
-        Long.remainderUnsigned(SeedMixer.mix(seed ^ LABEL_SALT, index), digitGlyphs.size());
+        Long.remainderUnsigned(SeedMixer.mix(seed ^ LABEL_SALT, index), DigitGlyph.DIGITS.size());
   }
 
   @Override
@@ -56,7 +42,7 @@ public final class SyntheticDigits implements IndexedItems {
     SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, index));
     StrokeCanvas canvas = new StrokeCanvas(SIDE);
     Pen pen = Pen.random(random);
-    for (double[] stroke : digitGlyphs.get(label(index)).strokes()) {
+    for (double[] stroke : DigitGlyph.DIGITS.get(label(index)).strokes()) {
       pen.draw(stroke, canvas, random);
     }
     if (random.nextInt(5) == 0) {

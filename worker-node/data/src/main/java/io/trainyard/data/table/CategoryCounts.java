@@ -2,6 +2,7 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.column.CellShape.Form;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
@@ -55,11 +56,12 @@ final class CategoryCounts {
   }
 
   CategoryInput input(CategoryValues room, boolean learnsFromGaps, String example) {
-    boolean split = form == Form.LIST || 10 * covered(room.frequent(counts), WELL_KNOWN) < 9 * rows;
+    boolean wellKnown = Shares.isNearlyAll(covered(room.frequent(counts), WELL_KNOWN), rows);
+    boolean split = form == Form.LIST || !wellKnown;
     List<CellPart> chosen =
         split ? parts.choose(form == Form.LIST ? room.most() : CategoryValues.USUAL) : List.of();
-    boolean scattered =
-        isLarge() && 10 * covered(Math.max(CategoryValues.USUAL, room.frequent(counts)), 1) < rows;
+    long withInput = covered(Math.max(CategoryValues.USUAL, room.frequent(counts)), 1);
+    boolean scattered = isLarge() && !Shares.reaches(withInput, rows, 10);
     List<String> values =
         new ArrayList<>(
             PartValues.areItems(chosen) || scattered

@@ -18,11 +18,9 @@ public final class DerivedValues {
 
   /** The parts of the calendar that such a column has. */
   static List<DerivedInput> partsOf(NumericColumnFormat syntax) {
-    return switch (syntax) {
-      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST ->
-          List.of(DerivedInput.HOUR, DerivedInput.WEEKDAY, DerivedInput.DAY, DerivedInput.MONTH);
-      case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> List.of();
-    };
+    return syntax.isDate()
+        ? List.of(DerivedInput.HOUR, DerivedInput.WEEKDAY, DerivedInput.DAY, DerivedInput.MONTH)
+        : List.of();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.data.detection.Shares;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -58,6 +59,7 @@ final class EnglishDetection {
 
   /** Headlines and commands often have none of the words, so a quarter of the texts is enough. */
   boolean isEnglish() {
-    return english > 10 * other && 4 * english >= texts;
+    boolean hardlyOthers = english > 10 * other;
+    return hardlyOthers && Shares.reaches(english, texts, 25);
   }
 }

@@ -12,14 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the inputs of the network stand in a file, and how they are written there. Not thread-safe.
  */
-public final class ImportCellReader {
-  private final int[] positions;
-  private final CellParser[] parsers;
-
-  private ImportCellReader(int[] positions, CellParser[] parsers) {
-    this.positions = positions;
-    this.parsers = parsers;
-  }
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record ImportCellReader(int[] positions, CellParser[] parsers) {
 
   /** The inputs in the file in which they were found. */
   static ImportCellReader of(List<TableColumn> inputs) {

@@ -4,8 +4,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.WordIndex;
@@ -79,7 +79,7 @@ final class LabelCells {
   }
 
   /** The class in which the next row of a split is staged. */
-  String stage(DestinationSplit split, String name) {
+  String stage(Split split, String name) {
     return tags == null ? name : tags.add(split, name);
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.CellPart.Kind;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellParts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,9 +98,7 @@ final class PartCounts {
         .filter(
             groups ->
                 groups.size() > 1 && groups.size() <= Math.min(most, rows / FEWEST_ROWS_OF_GROUP))
-        .filter(
-            groups ->
-                2 * groups.stream().mapToLong(flag -> flags.getOrDefault(flag, 0L)).sum() > rows)
+        .filter(groups -> Shares.isMost(groups.stream().mapToLong(flags::get).sum(), rows))
         .findFirst()
         .orElse(List.of());
   }

@@ -3,6 +3,7 @@ package io.trainyard.data.table;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.column.ColumnDetection;
@@ -22,6 +23,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,12 +57,7 @@ public record ProfiledTable(
       List<String> names)
       throws IOException {
     TableText text = TableText.open(file, folder);
-    try {
-      return of(text, delimiter, header, names);
-    } catch (IOException | RuntimeException e) {
-      text.close();
-      throw e;
-    }
+    return CloseOnFailure.get(text, () -> of(text, delimiter, header, names));
   }
 
   /** The same for a text that is open. */
@@ -136,33 +134,23 @@ public record ProfiledTable(
     return layout.unnamed().get(column) && profile.gaps() == profile.cells();
   }
 
-  /** Finds out the layout of a table. */
-  @FunctionalInterface
-  public interface LayoutSource {
-    TableLayout of(TableText text) throws IOException;
-  }
-
   /**
    * Opens a file whose rows all need an answer.
    *
    * @param skipped which rows are no data
    */
   public static ProfiledTable openForPrediction(
-      DatasetFile file, Path folder, LayoutSource source, SkippedRows skipped) throws IOException {
+      DatasetFile file, Path folder, IOFunction<TableText, TableLayout> source, SkippedRows skipped)
+      throws IOException {
     TableText text = TableText.open(file, folder);
-    try {
-      TableLayout layout = source.of(text);
-      RaggedRows refused =
-          (line, cells) -> {
-            throw DatasetErrors.invalidFile(
-                "%s line %d has %d cells instead of %d."
-                    .formatted(file.name(), line, cells, layout.width()));
-          };
-      return profile(text, layout, refused, skipped);
-    } catch (IOException | RuntimeException e) {
-      text.close();
-      throw e;
-    }
+    TableLayout layout = CloseOnFailure.get(text, () -> source.apply(text));
+    RaggedRows refused =
+        (line, cells) -> {
+          throw DatasetErrors.invalidFile(
+              "%s line %d has %d cells instead of %d."
+                  .formatted(file.name(), line, cells, layout.width()));
+        };
+    return CloseOnFailure.get(text, () -> profile(text, layout, refused, skipped));
   }
 
   private static ProfiledTable profile(
@@ -188,19 +176,19 @@ public record ProfiledTable(
     }
   }
 
-  /** Reads all rows again, in the same order. */
-  public DataRows rows(RaggedRows ragged) throws IOException {
-    return DataRows.open(text, layout, ragged, skipped);
+  /** All rows again, in the same order; those of another width go to the receiver. */
+  public DataRows.Source rowsAnd(RaggedRows ragged) {
+    return () -> DataRows.open(text, layout, ragged, skipped);
+  }
+
+  /** The rows that have the width of the table. */
+  public DataRows.Source rows() {
+    return rowsAnd((line, cells) -> {});
   }
 
   /** Passes on the cells of all rows that have the width of the table. */
   public void forEach(TableText.Rows out) throws IOException {
-    try (DataRows all = rows((line, cells) -> {})) {
-      Row row = new Row();
-      while (all.read(row)) {
-        out.add(IntStream.range(0, layout.width()).mapToObj(i -> row.cell(i).toString()).toList());
-      }
-    }
+    rows().forEach(row -> out.add(row.texts(layout.width())));
   }
 
   /** The names as the file has them: empty for a column without one. */
@@ -211,22 +199,14 @@ public record ProfiledTable(
   }
 
   /** Another table that stands for the same file. Its first row has the names of its columns. */
-  public ProfiledTable rewritten(Path folder, TableText.RowSource rows) throws IOException {
+  public ProfiledTable rewritten(Path folder, IOConsumer<TableText.Rows> rows) throws IOException {
     // Semicolons tell that commas separate decimals.
     String delimiter = layout.hasSemicolons() ? ";" : ",";
     int[] lost = {skippedBelowHeader()};
-    try (DataRows all = rows((line, cells) -> lost[0]++)) {
-      for (Row row = new Row(); all.read(row); ) {
-        // Only the rows of another width matter: the other table will not know of them.
-      }
-    }
+    // Only the rows of another width matter: the other table will not know of them.
+    rowsAnd((line, cells) -> lost[0]++).forEach(row -> {});
     TableText other = text.rewritten(folder, delimiter, rows, TableWarnings.skippedLines(lost[0]));
-    try {
-      return of(other, delimiter, true, List.of());
-    } catch (IOException | RuntimeException e) {
-      other.close();
-      throw e;
-    }
+    return CloseOnFailure.get(other, () -> of(other, delimiter, true, List.of()));
   }
 
   /** The number of lines with text below the header that were skipped. */

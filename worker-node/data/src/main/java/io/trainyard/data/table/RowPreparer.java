@@ -46,10 +46,6 @@ public final class RowPreparer {
         : ((CategoryInput) input).values().indexOf(((CategoryInput) input).fill());
   }
 
-  int inputs() {
-    return inputs.size();
-  }
-
   /** What was not learned of a cell that is none of the values of its category. */
   public Optional<String> unknown(int input, String cell) {
     PartValues known = parts.get(input);

@@ -4,10 +4,10 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
@@ -29,18 +29,17 @@ final class RowStaging {
   private static final int SAMPLE_CELLS = 20_000;
 
   private final ItemStaging staging;
-  private final DatasetFaults faults;
+
   private final StagedCells kept;
   private final StagedTexts texts;
   private final List<ItemSample> samples = new ArrayList<>();
   private long withoutClass;
 
-  RowStaging(ItemStaging staging, DatasetFaults faults, StagedCells kept, StagedTexts texts) {
+  RowStaging(ItemStaging staging, StagedCells kept, StagedTexts texts) {
     this.kept = kept;
     this.texts = texts;
 
     this.staging = staging;
-    this.faults = faults;
   }
 
   /** The first rows with their cells as text, one for each input and text. */
@@ -64,10 +63,11 @@ final class RowStaging {
       int[] textColumns,
       int classColumn,
       LabelCells labels,
-      DestinationSplit split,
+      Split split,
       Function<Row, ItemOrigin> origins)
       throws IOException {
     String file = table.text().name();
+    DatasetFaults faults = staging.faults();
     String className = table.layout().names().get(classColumn);
     int width = table.layout().width();
     DataRows.RaggedRows ragged =
@@ -77,7 +77,7 @@ final class RowStaging {
                     file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
     ByteBuffer item =
         ByteBuffer.allocate(kept.bytes() + texts.bytes() + LabelCells.bytes(labels.isNumber()));
-    try (DataRows rows = table.rows(ragged)) {
+    try (DataRows rows = table.rowsAnd(ragged).open()) {
       Row row = new Row();
       while (rows.read(row)) {
         String name = labels.name(row.cell(classColumn));

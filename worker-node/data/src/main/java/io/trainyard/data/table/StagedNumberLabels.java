@@ -8,15 +8,14 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.cell.CellParser;
 import java.io.IOException;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the labels that are numbers, which are the last bytes of staged rows or pictures. */
 public final class StagedNumberLabels {
@@ -26,10 +25,6 @@ public final class StagedNumberLabels {
   private static final int MAX_FITTED = 1_000_000;
 
   private StagedNumberLabels() {}
-
-  public static double value(StagedItems rows, long index) throws IOException {
-    return rows.lastDouble(index);
-  }
 
   /** Reads the name of a folder, or a number from a table. Throws INVALID_DATASET if it is none. */
   public static double ofName(String name) {
@@ -43,30 +38,31 @@ public final class StagedNumberLabels {
     return value;
   }
 
-  /** Throws INVALID_DATASET if all rows of the training split have the same value. */
-  public static NumberLabel fit(
-      String column,
-      StagedItems rows,
-      SplitAssignment splits,
-      Optional<StagedItems> validation,
-      Optional<StagedItems> test)
+  /**
+   * Null unless the label is a number. Throws INVALID_DATASET if all rows of the training split
+   * have the same value.
+   *
+   * @param warnings gets one if a value is wild
+   */
+  public static @Nullable NumberLabel fit(
+      String column, StagedPool pool, SplitAssignment splits, List<String> warnings)
       throws IOException {
+    if (!pool.numberLabel()) {
+      return null;
+    }
     DoubleSummaryStatistics all = new DoubleSummaryStatistics();
     DoubleStream.Builder training = DoubleStream.builder();
     SplittableRandom random = new SplittableRandom(0);
     long step = 1 + splits.size(Split.TRAINING) / MAX_FITTED;
-    for (long index = 0; index < rows.items(); index++) {
-      double value = value(rows, index);
+    for (int index = 0; index < pool.size(); index++) {
+      double value = pool.labelValue(index);
       all.accept(value);
-      if (splits.splitOf(index) == Split.TRAINING && random.nextLong(step) == 0) {
+      boolean learned = index < pool.unsplit() && splits.splitOf(index) == Split.TRAINING;
+      if (learned && random.nextLong(step) == 0) {
         training.add(value);
       }
     }
-    for (StagedItems others : Stream.concat(validation.stream(), test.stream()).toList()) {
-      for (long index = 0; index < others.items(); index++) {
-        all.accept(value(others, index));
-      }
-    }
+
     double[] sorted = training.build().sorted().toArray();
     if (sorted.length == 0 || sorted[sorted.length - 1] - sorted[0] < 1 / NumberLabel.MAX_VALUE) {
       String only = Words.number(sorted.length == 0 ? all.getMin() : sorted[0], DIGITS);
@@ -76,11 +72,13 @@ public final class StagedNumberLabels {
                   .formatted(only, column))
           .withReason(ReasonCode.ONE_CLASS, only);
     }
-    return NumberLabelFit.of(sorted, all);
+    NumberLabel label = NumberLabelFit.of(sorted, all);
+    warnings.addAll(warnings(column, label));
+    return label;
   }
 
   /** Names a value that lies farther out than twice the width of the usual ones. */
-  public static List<String> warnings(String column, NumberLabel label) {
+  private static List<String> warnings(String column, NumberLabel label) {
     NumberLabel.Targets usual = label.targets();
     double below = usual.lowest() - label.levels().lowest();
     double above = label.levels().highest() - usual.highest();

@@ -1,6 +1,5 @@
 package io.trainyard.data.table;
 
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
@@ -13,19 +12,17 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.split.SplitChoice;
-import io.trainyard.data.staging.Arrangement;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.TableColumn;
@@ -55,7 +52,7 @@ public final class TableDatasetReader {
   private final UploadOptions options;
   private final Path folder;
   private final ItemStaging staging;
-  private final DatasetFaults faults = new DatasetFaults();
+
   private final @Nullable TagTable form;
   private final @Nullable StagedTags tags;
 
@@ -68,25 +65,12 @@ public final class TableDatasetReader {
     this.staging = staging;
   }
 
-  /**
-   * Reads a table.
-   *
-   * @param test a table with test rows, whose columns are found by name
-   * @param options what a person decided; the rest is found out from the table
-   * @param folder where the items are staged until the returned dataset is closed
-   * @param holdOut which rows become test items if there is no test table
-   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the table is rejected
-   *     as a whole
-   */
-  public static ParsedDataset read(
-      ProfiledTable table,
-      Optional<DatasetFile> test,
-      UploadOptions options,
-      Path folder,
-      StagingLimits limits,
-      HoldOut holdOut)
-      throws IOException {
-    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
+  /** Finds the columns of a test table by name. Throws INVALID_DATASET if it rejects the table. */
+  public static ParsedDataset read(ProfiledTable table, Upload upload) throws IOException {
+    UploadOptions options = upload.options();
+    Path folder = upload.folder();
+    Optional<DatasetFile> test = upload.test();
+    ItemStaging staging = upload.openStaging();
     staging.classes().mergeSimilar(options.mergesClasses());
     try {
       if (options.predict() != LabelKind.TAGS) {
@@ -123,8 +107,8 @@ public final class TableDatasetReader {
         new StagedTexts(
             textColumns.stream().map(TableColumn::name).toList(),
             new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
-    TableColumn classes = classColumn(columns);
-    RowStaging rows = new RowStaging(staging, faults, new StagedCells(inputs), texts);
+    TableColumn classes = TableColumn.labelAmong(columns);
+    RowStaging rows = new RowStaging(staging, new StagedCells(inputs), texts);
     int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
     rows.addAll(
         table,
@@ -132,7 +116,7 @@ public final class TableDatasetReader {
         textPositions,
         classes.index(),
         new LabelCells(classes, classes.syntax(), tags),
-        DestinationSplit.TRAINING,
+        Split.TRAINING,
         arranging.recorder(table.layout(), test.isPresent() ? file : ""));
     if (test.isPresent()) {
       try (ProfiledTable given =
@@ -162,7 +146,7 @@ public final class TableDatasetReader {
                     ? null
                     : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax),
                 tags),
-            DestinationSplit.TEST,
+            Split.TEST,
             arranging.recorder(other.layout(), test.get().name()));
       }
     }
@@ -175,11 +159,8 @@ public final class TableDatasetReader {
   private TableScan scan(ProfiledTable table) throws IOException {
     List<TableColumn> columns =
         ColumnDetection.understand(
-            table.layout(),
-            table.profiles(),
-            withLabelOf(table),
-            () -> table.rows((line, cells) -> {}));
-    TableColumn label = classColumn(columns);
+            table.layout(), table.profiles(), withLabelOf(table), table.rows());
+    TableColumn label = TableColumn.labelAmong(columns);
     LabelCells labels = new LabelCells(label, label.syntax(), tags);
     // Staging reports the ragged rows.
     return new TableScan(
@@ -187,15 +168,13 @@ public final class TableDatasetReader {
         table.layout(),
         columns,
         options,
-        () -> table.rows((line, cells) -> {}),
+        table.rows(),
         row -> labels.value(row.cell(label.index())));
   }
 
   /** Some formats say that their last column is the label. */
   private UploadOptions withLabelOf(ProfiledTable table) {
-    if (!table.text().hasLabelLast()
-        || options.label() != null
-        || options.columnUses().containsValue(ColumnUse.CLASS)) {
+    if (!table.text().hasLabelLast() || AskedColumns.label(options).isPresent()) {
       return options;
     }
     Map<String, String> fields = options.fields();
@@ -209,10 +188,6 @@ public final class TableDatasetReader {
   /** The columns that become numbers. */
   private static List<TableColumn> inputs(List<TableColumn> columns) {
     return columns.stream().filter(column -> column.isInput() && !column.text()).toList();
-  }
-
-  private static TableColumn classColumn(List<TableColumn> columns) {
-    return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
   }
 
   /** Finds the columns of a table in another one: by name or, without a header, by position. */
@@ -246,30 +221,21 @@ public final class TableDatasetReader {
     List<TableColumn> columns = arranging.columns();
     List<String> all = new ArrayList<>(warnings);
     all.addAll(texts.warnings());
-    TableColumn label = classColumn(columns);
-    all.addAll(DatasetCheck.check(staging, faults, label.isNumberLabel() || tags != null));
+    TableColumn label = TableColumn.labelAmong(columns);
+    all.addAll(DatasetCheck.check(staging, label.isNumberLabel() || tags != null));
     List<TableColumn> inputs = inputs(columns);
     int rowBytes =
         new StagedCells(inputs).bytes() + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
-    StagedItems training = staging.trainingItems(rowBytes);
-    Optional<StagedItems> test = staging.testItems(rowBytes);
+
     SplitChoice choice =
         new SplitChoice(
             staging.pool(rowBytes, label.isNumberLabel(), tags == null ? null : tags.ofItems()),
             staging.holdOut());
-    Arrangement arrangement = arranging.arrange(staging, choice, inputs);
-    NumberLabel number =
-        label.isNumberLabel()
-            ? StagedNumberLabels.fit(
-                label.name(), training, arrangement.splits(), Optional.empty(), test)
-            : null;
-    if (number != null) {
-      all.addAll(StagedNumberLabels.warnings(label.name(), number));
-    }
+    SplitItems split = new SplitItems(staging, choice, arranging.arrange(staging, choice, inputs));
+    NumberLabel number = StagedNumberLabels.fit(label.name(), choice.pool(), split.splits(), all);
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(
-                training, arrangement.splits(), inputs, example(samples), texts),
+            TrainingStatistics.inputs(split, inputs, example(samples), texts),
             table.layout().names(),
             table.layout().header(),
             label.name(),
@@ -278,23 +244,15 @@ public final class TableDatasetReader {
             number,
             tags == null ? null : tags.label());
     all.addAll(TableWarnings.ofCategories(preparation.inputs(), inputs));
-    CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
-    return new ParsedDataset(
-        DatasetManifest.TABULAR_CLASSIFICATION,
-        new TableItemSource(training, trained),
-        Optional.empty(),
-        test.map(items -> new TableItemSource(items, trained)),
-        choice.previewBalance(arrangement.splits()),
-        preparation.features(),
-        preparation.learnedColumns(),
-        samples,
-        faults.count(),
-        faults.first(),
-        all,
-        preparation,
-        columns.stream().map(ColumnPreviews::of).toList(),
-        arrangement,
-        staging::close);
+    StagedRowEncoder trained = new StagedRowEncoder(preparation, inputs);
+    SplitItems.Preview preview =
+        new SplitItems.Preview(
+            preparation.features(),
+            preparation.learnedColumns(),
+            samples,
+            columns.stream().map(ColumnPreviews::of).toList());
+    return split.toDataset(
+        DatasetManifest.TABULAR_CLASSIFICATION, trained::items, preparation, preview, all);
   }
 
   /** The cells of the first row that has the fewest gaps. */

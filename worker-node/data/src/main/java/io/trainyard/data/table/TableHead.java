@@ -27,10 +27,10 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
   public static TableHead of(ProfiledTable table, UploadOptions options) throws IOException {
     int width = table.layout().width();
     List<List<String>> rows = new ArrayList<>();
-    try (DataRows all = table.rows((line, cells) -> {})) {
+    try (DataRows all = table.rows().open()) {
       Row row = new Row();
       while (rows.size() < Math.max(MIN_ROWS, MAX_CELLS / width) && all.read(row)) {
-        rows.add(IntStream.range(0, width).mapToObj(i -> row.cell(i).toString()).toList());
+        rows.add(row.texts(width));
       }
     }
     ListingColumns listing = new ListingColumns(table.layout(), table.profiles(), options);

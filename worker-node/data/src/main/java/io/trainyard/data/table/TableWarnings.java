@@ -9,6 +9,8 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.BracketedNote;
+import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnWarnings;
 import io.trainyard.data.table.column.TableColumn;
@@ -31,11 +33,9 @@ public final class TableWarnings {
     if (gap > 0) {
       warnings.add(ImportNote.EMPTY_COLUMN.sentence(gap));
     }
-    TableColumn label =
-        columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
+    TableColumn label = TableColumn.labelAmong(columns);
     if (options.predict() == null) {
-      boolean named =
-          options.label() != null || options.columnUses().containsValue(ColumnUse.CLASS);
+      boolean named = AskedColumns.label(options).isPresent();
       warnings.addAll(ColumnWarnings.ofLabel(columns, label, !named));
     }
     if (withoutClass > 0 && label.isNumberLabel()) {
@@ -103,17 +103,11 @@ public final class TableWarnings {
   }
 
   private static void addLeftOut(List<TableColumn> columns, List<String> warnings) {
-    List<TableColumn> leftOut =
+    List<String> named =
         columns.stream()
             .filter(column -> column.use() == ColumnUse.LEFT_OUT && column.reason() != null)
-            .toList();
-    if (leftOut.isEmpty()) {
-      return;
-    }
-    List<String> named =
-        leftOut.stream()
             .map(column -> BracketedNote.after(column.name(), String.valueOf(column.reason())))
             .toList();
-    warnings.add(ImportNote.COLUMNS_LEFT_OUT.sentence(Words.some(named, COLUMNS_NAMED)));
+    NamingNotes.of(ImportNote.COLUMNS_LEFT_OUT, named, COLUMNS_NAMED).ifPresent(warnings::add);
   }
 }

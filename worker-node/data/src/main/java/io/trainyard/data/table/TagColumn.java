@@ -1,8 +1,8 @@
 package io.trainyard.data.table;
 
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.AskedColumns;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.UnclearLabelException;
@@ -10,7 +10,6 @@ import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,13 +63,7 @@ final class TagColumn {
   }
 
   private static Optional<TagSurvey> named(ProfiledTable table, UploadOptions options) {
-    Stream<String> used =
-        options.columnUses().entrySet().stream()
-            .filter(use -> use.getValue() == ColumnUse.CLASS)
-            .map(Map.Entry::getKey);
-    return Stream.concat(Stream.ofNullable(options.label()), used)
-        .findFirst()
-        .map(name -> survey(table, name, options));
+    return AskedColumns.label(options).map(name -> survey(table, name, options));
   }
 
   private static TagSurvey survey(ProfiledTable table, String name, UploadOptions options) {

@@ -30,6 +30,7 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.commons.io.IOUtils;
 
 /**
  * A table with all tags of an item in one cell. Tables with a column or a row for each tag are
@@ -225,8 +226,6 @@ final class TagTable implements Closeable {
 
   @Override
   public void close() throws IOException {
-    for (ProfiledTable table : written) {
-      table.close();
-    }
+    IOUtils.close(written.toArray(Closeable[]::new));
   }
 }

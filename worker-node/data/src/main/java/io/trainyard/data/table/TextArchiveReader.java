@@ -7,14 +7,12 @@ import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.folder.LabelledArchive;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
-import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.column.TextLengths;
@@ -55,10 +53,10 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
 
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
-    LabelChoice label = LabelChoice.of(upload.options());
-    ItemStaging staging = upload.openStaging();
-    FileStaging files =
-        new FileStaging(staging, upload.folder(), label, upload.options().mergesClasses());
+    return FileStaging.read(upload, files -> read(upload, files));
+  }
+
+  private ParsedDataset read(Upload upload, FileStaging files) throws IOException {
     try (LabelledArchive training = files.open(upload.file(), FileKind.TEXTS, null)) {
       if (besideSounds && !training.hasClassFolders()) {
         throw DatasetErrors.invalidFile(ReasonCode.TEXTS_WITHOUT_CLASSES, upload.file().name());
@@ -67,15 +65,12 @@ public record TextArchiveReader(boolean besideSounds) implements DataReader {
       addAll(training, files, texts);
       if (upload.test().isPresent()) {
         try (LabelledArchive test =
-            files.open(upload.test().get(), FileKind.TEXTS, staging.classes().sortedNames())) {
+            files.open(upload.test().get(), FileKind.TEXTS, files.classes())) {
           addAll(test, files, texts);
         }
       }
-      files.replaceDeeperFolders(null);
+
       return texts.toDataset();
-    } catch (IOException | RuntimeException e) {
-      staging.close();
-      throw e;
     }
   }
 

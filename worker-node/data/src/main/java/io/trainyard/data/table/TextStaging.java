@@ -1,16 +1,18 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.file.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,40 +57,28 @@ public final class TextStaging {
   public ParsedDataset toDataset() throws IOException {
     Optional.ofNullable(firstDoubt).ifPresent(files.notes()::add);
     files.notes().addAll(texts.warnings());
-    FileStaging.Staged staged = files.split(texts.bytes(), List.of());
-    String label =
-        staged.tags() != null ? staged.tags().column() : staged.number() == null ? CLASS : "number";
+    SplitItems staged = files.split(texts.bytes(), List.of());
+    TagLabel tags = files.tagLabel();
+    String label = tags != null ? tags.column() : files.numberLabel() == null ? CLASS : "number";
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(
-                staged.training(), staged.arrangement().splits(), List.of(), List.of(), texts),
+            TrainingStatistics.inputs(staged, List.of(), List.of(), texts),
             List.of(TEXT, label),
             /* header= */ true,
             label,
             ",",
             texts.columns(),
-            staged.number(),
-            staged.tags());
-    CategoryRenumbering trained = new CategoryRenumbering(preparation, List.of());
+            files.numberLabel(),
+            files.tagLabel());
+    StagedRowEncoder trained = new StagedRowEncoder(preparation, List.of());
     int counted = (int) Math.min(ColumnPreview.MAX_COUNTED, items);
-    ColumnPreview column =
-        new ColumnPreview(
-            TEXT,
-            ColumnUse.CATEGORY,
-            null,
-            0,
-            counted,
-            List.of(),
-            null,
-            null,
-            preparation.texts().get(0).example(),
-            true);
+    ColumnPreview column = ColumnPreviews.ofTexts(preparation.texts().get(0), counted);
     return files.toDataset(
         staged,
         DatasetManifest.TABULAR_CLASSIFICATION,
-        some -> new TableItemSource(some, trained),
+        trained::items,
         preparation,
-        new FileStaging.Columns(
+        new SplitItems.Preview(
             preparation.features(), preparation.learnedColumns(), samples, List.of(column)));
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.TableColumn;
@@ -72,12 +73,10 @@ final class TrainingStatistics {
    * @param texts receives the texts of the training rows
    */
   static List<InputColumn> inputs(
-      StagedItems items,
-      SplitAssignment splits,
-      List<TableColumn> columns,
-      List<String> examples,
-      StagedTexts texts)
+      SplitItems split, List<TableColumn> columns, List<String> examples, StagedTexts texts)
       throws IOException {
+    StagedItems items = split.training();
+    SplitAssignment splits = split.splits();
     TrainingStatistics statistics =
         new TrainingStatistics(columns, splits.size(Split.TRAINING), items.items());
     StagedCells kept = new StagedCells(columns);

@@ -10,7 +10,6 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedPool;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ public final class StagedTags {
 
   private final TagLabel label;
   private final ClassNumbering numbering = new ClassNumbering();
-  private final Map<DestinationSplit, Part> parts = new EnumMap<>(DestinationSplit.class);
+  private final Map<Split, Part> parts = new EnumMap<>(Split.class);
 
   /** The items of a split. */
   private static final class Part {
@@ -75,7 +74,7 @@ public final class StagedTags {
    *
    * @param joined valid names of classes with {@link TagLabel#JOINER} between them
    */
-  public String add(DestinationSplit split, String joined) {
+  public String add(Split split, String joined) {
     Part part = part(split);
     try {
       TagCells.split(joined).forEach(tag -> part.tags.append((char) numbering.numberOf(tag)));
@@ -113,7 +112,7 @@ public final class StagedTags {
     int[] positions = numbering.sortedPositions();
     long[] training = new long[names.size()];
     long[] test = new long[names.size()];
-    for (DestinationSplit split : DestinationSplit.values()) {
+    for (Split split : Split.values()) {
       Part part = part(split);
       for (int item = 0; item < part.items; item++) {
         long[] counts = isTested(staged, split, item) ? test : training;
@@ -135,9 +134,9 @@ public final class StagedTags {
     }
     return new ParsedDataset(
         staged.kind(),
-        tagged(staged.training(), DestinationSplit.TRAINING, positions),
-        staged.validation().map(items -> tagged(items, DestinationSplit.VALIDATION, positions)),
-        staged.test().map(items -> tagged(items, DestinationSplit.TEST, positions)),
+        tagged(staged.training(), Split.TRAINING, positions),
+        staged.validation().map(items -> tagged(items, Split.VALIDATION, positions)),
+        staged.test().map(items -> tagged(items, Split.TEST, positions)),
         new ClassCounts(names, training, test, staged.testItems()),
         staged.features(),
         staged.columns(),
@@ -152,19 +151,19 @@ public final class StagedTags {
   }
 
   /** Held-out items count as test items only where the preview counts them so. */
-  private static boolean isTested(ParsedDataset staged, DestinationSplit split, int item) {
-    return split == DestinationSplit.TRAINING
+  private static boolean isTested(ParsedDataset staged, Split split, int item) {
+    return split == Split.TRAINING
         ? staged.testItems() > 0 && staged.arrangement().splits().splitOf(item) == Split.TEST
-        : split == DestinationSplit.TEST;
+        : split == Split.TEST;
   }
 
-  private IndexedItems tagged(IndexedItems items, DestinationSplit split, int[] positions) {
+  private IndexedItems tagged(IndexedItems items, Split split, int[] positions) {
     Part part = part(split);
     return new TaggedItems(
         items, positions.length, item -> part.tagsOf(item).map(tag -> positions[tag]));
   }
 
-  private Part part(DestinationSplit split) {
+  private Part part(Split split) {
     return parts.computeIfAbsent(split, none -> new Part());
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,11 +88,9 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     if (best.size() == 1) {
       return best;
     }
-    throw DatasetErrors.missingOption(
-            "label",
-            "Which column has the tags? Name it with the option label (--label).",
-            best.stream().map(TagSurvey::column).toList())
-        .withReason(ReasonCode.CLASSES_UNCLEAR);
+    throw DatasetErrors.unclearLabel(
+        "Which column has the tags? Name it with the option label (--label).",
+        best.stream().map(TagSurvey::column).toList());
   }
 
   public boolean hasUsualName() {
@@ -172,7 +171,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     }
     int all = places.values().stream().mapToInt(List::size).sum();
     places.values().removeIf(own -> new HashSet<>(own).size() == 1);
-    return 2 * places.values().stream().mapToInt(List::size).sum() > all
+    int moving = places.values().stream().mapToInt(List::size).sum();
+    return Shares.isMost(moving, all)
         && combinations(separator)
             .anyMatch(cell -> places.keySet().containsAll(TagCells.parse(cell, separator)));
   }
@@ -240,7 +240,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
   /** Whether cells list several things, as the ids of an item's tags do. */
   public boolean hasMarks() {
     return Stream.of(",", ";", TagLabel.JOINER)
-        .anyMatch(
-            mark -> 10 * cells.stream().filter(cell -> cell.contains(mark)).count() > cells.size());
+        .mapToLong(mark -> cells.stream().filter(cell -> cell.contains(mark)).count())
+        .anyMatch(marked -> Shares.exceeds(marked, cells.size(), 10));
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.data.threads;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Spreads pieces of work over the free cores. The calling thread takes pieces, too, so calls may be
@@ -116,6 +118,16 @@ public final class ComputeThreads implements AutoCloseable {
     return IntStream.range(0, pieces).anyMatch(index -> results.get(index) == null)
         ? Optional.empty()
         : Optional.of(IntStream.range(0, pieces).mapToObj(results::get).toList());
+  }
+
+  /** The same for an import, which an interrupt of the calling thread cancels between pieces. */
+  public <S, T> List<T> mapUntilInterrupted(List<S> inputs, int atOnce, IOFunction<S, T> piece)
+      throws IOException {
+    Task<T> task =
+        (index, stopped) ->
+            stopped.getAsBoolean() ? Optional.empty() : Optional.of(piece.apply(inputs.get(index)));
+    return map(inputs.size(), atOnce, Thread.currentThread()::isInterrupted, task)
+        .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
   }
 
   /** Later calls run on the calling thread alone. */

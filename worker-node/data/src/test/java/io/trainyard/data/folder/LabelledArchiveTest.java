@@ -27,6 +27,7 @@ class LabelledArchiveTest {
           "AVI",
           "avi",
           ImportNote.CLASSES_FROM_NAMES,
+          ImportNote.DEEPER_FOLDERS,
           ReasonCode.NO_PICTURES,
           ReasonCode.PICTURES_WITHOUT_CLASSES,
           false);

@@ -3,6 +3,7 @@ package io.trainyard.data.idx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -115,7 +116,7 @@ class IdxDatasetTest {
                 IdxDataset.open(
                     new IdxFilePaths(images, labels, null, null),
                     folder,
-                    IdxFileSizeLimit.defaults()))
+                    StagingLimits.MAX_FILE_BYTES))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("too few");
   }
@@ -130,6 +131,6 @@ class IdxDatasetTest {
             IdxFileBytes.write(folder, "c", IdxFileBytes.gzip(testImages)),
             IdxFileBytes.write(folder, "d", testLabels)),
         folder,
-        IdxFileSizeLimit.defaults());
+        StagingLimits.MAX_FILE_BYTES);
   }
 }

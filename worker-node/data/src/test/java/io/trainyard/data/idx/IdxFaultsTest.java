@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,9 +93,7 @@ class IdxFaultsTest {
     InvalidIdxFileException error =
         catchThrowableOfType(
             InvalidIdxFileException.class,
-            () ->
-                IdxImages.open(
-                    IdxFileRole.TRAIN_IMAGES, file, folder, new IdxFileSizeLimit(5_000)));
+            () -> IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, 5_000));
 
     checkError(error, 4, "more than the limit of 5000");
   }
@@ -118,7 +117,7 @@ class IdxFaultsTest {
     return catchThrowableOfType(
         InvalidIdxFileException.class,
         () ->
-            IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, IdxFileSizeLimit.defaults())
+            IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES)
                 .close());
   }
 
@@ -127,16 +126,17 @@ class IdxFaultsTest {
     return catchThrowableOfType(
         InvalidIdxFileException.class,
         () ->
-            IdxLabels.open(IdxFileRole.TEST_LABELS, file, folder, IdxFileSizeLimit.defaults())
+            IdxLabels.open(IdxFileRole.TEST_LABELS, file, folder, StagingLimits.MAX_FILE_BYTES)
                 .close());
   }
 
   private static void checkError(InvalidIdxFileException error, long offset, String words) {
     assertThat(error).isNotNull();
     assertThat(error.code()).isEqualTo(ErrorCode.INVALID_DATASET);
-    assertThat(error).hasMessageContaining(words).hasMessageContaining(error.role().displayName());
+    String role = String.valueOf(error.problem().field()).replace('-', ' ');
+    assertThat(error).hasMessageContaining(words).hasMessageStartingWith("The " + role + " file");
     if (offset >= 0) {
-      assertThat(error.offset()).isEqualTo(offset);
+      assertThat(error).hasMessageEndingWith("(byte " + offset + ").");
     }
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.data.idx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ class IdxImagesTest {
     Path staging = Files.createDirectory(folder.resolve("staging"));
 
     try (IdxImages images =
-        IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, staging, IdxFileSizeLimit.defaults())) {
+        IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, staging, StagingLimits.MAX_FILE_BYTES)) {
       assertThat(images.items()).isEqualTo(3);
       assertThat(filesIn(staging)).isEqualTo(1);
     }
@@ -62,7 +63,7 @@ class IdxImagesTest {
   }
 
   private IdxImages open(Path file) throws IOException {
-    return IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, IdxFileSizeLimit.defaults());
+    return IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES);
   }
 
   private static long filesIn(Path folder) throws IOException {

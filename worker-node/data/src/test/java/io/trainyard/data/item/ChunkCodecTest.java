@@ -11,7 +11,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ChunkCodecTest {
-  private final ChunkCodec codec = new ChunkCodec(NumberedItems.SHAPE, NumberFormat.BYTE, 10, 20);
+  private final ChunkCodec codec =
+      new ChunkCodec(
+          NumberedItems.SHAPE,
+          NumberFormat.BYTE,
+          TextSlots.NONE,
+          new LabelCodec.ClassIndex(10),
+          20);
 
   @Test
   void packsAsManyWholeItemsAsFit() throws IOException {

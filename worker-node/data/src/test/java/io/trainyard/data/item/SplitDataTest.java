@@ -127,7 +127,13 @@ class SplitDataTest {
   }
 
   private static List<Chunk> chunks() {
-    ChunkCodec codec = new ChunkCodec(NumberedItems.SHAPE, NumberFormat.BYTE, 10, 20);
+    ChunkCodec codec =
+        new ChunkCodec(
+            NumberedItems.SHAPE,
+            NumberFormat.BYTE,
+            TextSlots.NONE,
+            new LabelCodec.ClassIndex(10),
+            20);
     List<Chunk> chunks = new ArrayList<>();
     try {
       codec.pack(

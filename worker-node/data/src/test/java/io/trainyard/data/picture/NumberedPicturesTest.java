@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.awt.Color;
@@ -43,13 +43,15 @@ class NumberedPicturesTest {
 
   private ParsedDataset read(PictureArchiveBuilder archive, Map<String, String> options)
       throws IOException {
-    return PictureDatasetReader.read(
-        new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip"),
-        Optional.empty(),
-        PictureOptions.of(UploadOptions.of(options)),
-        folder,
-        new StagingLimits(1 << 28, () -> {}),
-        HoldOut.NONE);
+    return new PictureArchiveReader()
+        .read(
+            new Upload(
+                Upload.SentAs.ARCHIVE,
+                new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip"),
+                Optional.empty(),
+                UploadOptions.of(options),
+                folder,
+                new StagingLimits(1 << 28, () -> {})));
   }
 
   private static void assertLabels(

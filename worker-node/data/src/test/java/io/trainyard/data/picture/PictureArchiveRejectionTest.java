@@ -3,6 +3,7 @@ package io.trainyard.data.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.awt.Color;
@@ -36,7 +37,7 @@ class PictureArchiveRejectionTest extends PictureReaderFixture {
   }
 
   private void assertRejected(byte[] zip, String why) {
-    assertThatThrownBy(() -> read(zip, PictureOptions.UNCHANGED))
+    assertThatThrownBy(() -> read(zip, UploadOptions.NONE))
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_DATASET))

@@ -1,12 +1,13 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.threads.ComputeThreads;
 import java.awt.image.BufferedImage;
@@ -120,13 +121,15 @@ final class PictureLimitsMain {
 
   private void read(String name) throws IOException {
     try {
-      PictureDatasetReader.read(
-              new DatasetFile(archive, "a.zip"),
-              Optional.empty(),
-              PictureOptions.UNCHANGED,
-              archive.resolveSibling("."),
-              new StagingLimits(Integer.MAX_VALUE, () -> {}),
-              HoldOut.NONE)
+      new PictureArchiveReader()
+          .read(
+              new Upload(
+                  Upload.SentAs.ARCHIVE,
+                  new DatasetFile(archive, "a.zip"),
+                  Optional.empty(),
+                  UploadOptions.NONE,
+                  archive.resolveSibling("."),
+                  new StagingLimits(Integer.MAX_VALUE, () -> {})))
           .close();
       print(name, "accepted");
     } catch (TrainyardException e) {

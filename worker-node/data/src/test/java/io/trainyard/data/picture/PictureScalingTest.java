@@ -2,7 +2,6 @@ package io.trainyard.data.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.RgbPixels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,21 +11,21 @@ class PictureScalingTest {
   @Test
   void averagesTheAreaOfEachNewPixel() {
     RgbPixels scaled =
-        PictureScaling.resize(new Size(1, 2), grey(2, 4, 0, 100, 10, 30, 200, 100, 50, 70));
+        PictureScaling.resize(new PictureSize(1, 2), grey(2, 4, 0, 100, 10, 30, 200, 100, 50, 70));
 
     assertThat(scaled.grey()).containsExactly(100, 40);
   }
 
   @Test
   void weightsPartlyCoveredPixels() {
-    RgbPixels scaled = PictureScaling.resize(new Size(1, 2), grey(1, 3, 0, 90, 30));
+    RgbPixels scaled = PictureScaling.resize(new PictureSize(1, 2), grey(1, 3, 0, 90, 30));
 
     assertThat(scaled.grey()).containsExactly(30, 50);
   }
 
   @Test
   void interpolatesBetweenPixels() {
-    RgbPixels scaled = PictureScaling.resize(new Size(1, 4), grey(1, 2, 0, 100));
+    RgbPixels scaled = PictureScaling.resize(new PictureSize(1, 4), grey(1, 2, 0, 100));
 
     assertThat(scaled.grey()).containsExactly(0, 25, 75, 100);
   }
@@ -38,7 +37,7 @@ class PictureScalingTest {
     java.util.Arrays.fill(values, 93);
 
     RgbPixels scaled =
-        PictureScaling.resize(new Size(toRows, toColumns), grey(rows, columns, values));
+        PictureScaling.resize(new PictureSize(toRows, toColumns), grey(rows, columns, values));
 
     assertThat(scaled.grey()).hasSize(toRows * toColumns).containsOnly(93);
   }

@@ -2,6 +2,7 @@ package io.trainyard.data.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.threads.ComputeThreads;
@@ -35,7 +36,7 @@ class PictureThreadsTest extends PictureReaderFixture {
 
   private List<Object> contents(byte[] zip, int threads) throws IOException {
     ComputeThreads before = new ComputeThreads(threads).install();
-    try (ParsedDataset dataset = read(zip, PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(zip, UploadOptions.NONE)) {
       assertThat(dataset.faultCount()).isEqualTo(6);
       assertThat(dataset.items()).isEqualTo(PICTURES - 6);
       List<Object> contents = new ArrayList<>(List.of(dataset.firstFaults(), dataset.warnings()));

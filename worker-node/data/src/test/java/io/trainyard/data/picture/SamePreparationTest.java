@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.picture.PictureOptions.Size;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.awt.image.BufferedImage;
@@ -41,9 +41,9 @@ class SamePreparationTest {
       files.add(
           file(picture(random, 1 + random.nextInt(90), 1 + random.nextInt(90), colours), random));
     }
-    Size size = new Size(1 + random.nextInt(40), 1 + random.nextInt(40));
+    PictureSize size = new PictureSize(1 + random.nextInt(40), 1 + random.nextInt(40));
 
-    assertSameNumbers(files, new PictureOptions(size, random.nextBoolean()), Fit.PAD);
+    assertSameNumbers(files, PictureReaderFixture.options(size, random.nextBoolean()), Fit.PAD);
   }
 
   @Test
@@ -54,10 +54,10 @@ class SamePreparationTest {
       files.add(PictureArchiveBuilder.png(digit(random, 0)));
     }
 
-    assertSameNumbers(files, PictureOptions.UNCHANGED, Fit.DRAWING);
+    assertSameNumbers(files, UploadOptions.NONE, Fit.DRAWING);
     // One dark digit on light paper would be inverted, so the set is stored as ordinary pictures.
     files.set(7, PictureArchiveBuilder.png(digit(random, 255)));
-    assertSameNumbers(files, PictureOptions.UNCHANGED, Fit.PAD);
+    assertSameNumbers(files, UploadOptions.NONE, Fit.PAD);
   }
 
   private static BufferedImage digit(Random random, int paper) {
@@ -69,7 +69,7 @@ class SamePreparationTest {
     return image;
   }
 
-  private void assertSameNumbers(List<byte[]> files, PictureOptions options, Fit fit)
+  private void assertSameNumbers(List<byte[]> files, UploadOptions options, Fit fit)
       throws IOException {
     PictureArchiveBuilder archive = new PictureArchiveBuilder();
     for (int i = 0; i < files.size(); i++) {
@@ -78,7 +78,10 @@ class SamePreparationTest {
     DatasetFile zip = new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip");
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
     try (ParsedDataset dataset =
-        PictureDatasetReader.read(zip, Optional.empty(), options, folder, limits, HoldOut.NONE)) {
+        new PictureArchiveReader()
+            .read(
+                new Upload(
+                    Upload.SentAs.ARCHIVE, zip, Optional.empty(), options, folder, limits))) {
       PicturePreparation preparation =
           (PicturePreparation) Objects.requireNonNull(dataset.preparation());
       assertThat(preparation.fit()).isEqualTo(fit);

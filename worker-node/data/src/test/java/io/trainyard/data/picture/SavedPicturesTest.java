@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.picture.PictureOptions.Size;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.awt.Color;
@@ -46,7 +46,7 @@ class SavedPicturesTest {
       pictures.add(path.formatted(i < 6 ? first : second, i % 6), oval(16, 16, i));
     }
 
-    try (ParsedDataset dataset = read(pictures.zip(names), PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(pictures.zip(names), UploadOptions.NONE)) {
       assertClasses(dataset, first + " 6", second + " 6");
     }
   }
@@ -62,7 +62,7 @@ class SavedPicturesTest {
     }
     pictures.add("labels.csv", table.toString().getBytes(UTF_8));
 
-    try (ParsedDataset dataset = read(pictures.zip(), PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(pictures.zip(), UploadOptions.NONE)) {
       assertClasses(dataset, "disc 6", "ring 6");
     }
   }
@@ -72,7 +72,7 @@ class SavedPicturesTest {
     PictureArchiveBuilder pictures =
         new PictureArchiveBuilder().some("green", 60, Color.GREEN).some("red", 3, Color.RED);
 
-    try (ParsedDataset dataset = read(pictures.zip(), PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(pictures.zip(), UploadOptions.NONE)) {
       assertClasses(dataset, "green 60", "red 3");
       assertThat(dataset.warnings().toString()).contains("red has only 3 of 63");
     }
@@ -90,7 +90,7 @@ class SavedPicturesTest {
           PictureArchiveBuilder.withOrientation(jpeg, orientations[i % 4]));
     }
 
-    try (ParsedDataset dataset = read(pictures.zip(), PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(pictures.zip(), UploadOptions.NONE)) {
       assertClasses(dataset, "down 4", "up 4");
       for (int i = 0; i < 8; i++) {
         int row = dataset.training().label(i) == 1 ? 1 : 14;
@@ -108,7 +108,8 @@ class SavedPicturesTest {
     for (int i = 0; i < 12; i++) {
       pictures.add((i % 2 == 0 ? "a/" : "b/") + i + ".png", oval(rows, columns, i));
     }
-    PictureOptions options = new PictureOptions(side == 0 ? null : new Size(side, side), false);
+    UploadOptions options =
+        PictureReaderFixture.options(side == 0 ? null : new PictureSize(side, side), false);
 
     try (ParsedDataset dataset = read(pictures.zip(), options)) {
       assertClasses(dataset, "a 6", "b 6");
@@ -144,10 +145,11 @@ class SavedPicturesTest {
     return PictureArchiveBuilder.jpeg(image);
   }
 
-  private ParsedDataset read(byte[] zip, PictureOptions options) throws IOException {
+  private ParsedDataset read(byte[] zip, UploadOptions options) throws IOException {
     DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip");
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
-    return PictureDatasetReader.read(file, Optional.empty(), options, folder, limits, HoldOut.NONE);
+    return new PictureArchiveReader()
+        .read(new Upload(Upload.SentAs.ARCHIVE, file, Optional.empty(), options, folder, limits));
   }
 
   private static void assertClasses(ParsedDataset dataset, String... classes) {

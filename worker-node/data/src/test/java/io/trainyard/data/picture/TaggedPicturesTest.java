@@ -16,8 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TaggedPicturesTest extends PictureReaderFixture {
-  private static final PictureOptions TAGS =
-      PictureOptions.of(UploadOptions.of(Map.of("predict", "tags")));
+  private static final UploadOptions TAGS = UploadOptions.of(Map.of("predict", "tags"));
   private static final String JOINED =
       "0.png,sea;sun\n1.png,\n2.png,sun\n3.png,sea\n4.png,sun\n5.png,sea\n6.png,sea\n";
   private static final String ROW_EACH = JOINED.replace("sea;sun", "sea\n0.png,sun");
@@ -52,8 +51,8 @@ class TaggedPicturesTest extends PictureReaderFixture {
 
   @Test
   void withoutTheOptionTagsAreOffered() throws IOException {
-    try (ParsedDataset joined = read(listed(JOINED), PictureOptions.UNCHANGED);
-        ParsedDataset rowEach = read(listed(ROW_EACH), PictureOptions.UNCHANGED)) {
+    try (ParsedDataset joined = read(listed(JOINED), UploadOptions.NONE);
+        ParsedDataset rowEach = read(listed(ROW_EACH), UploadOptions.NONE)) {
       assertThat(joined.warnings())
           .contains(ImportNote.LOOKS_LIKE_TAGS.sentence("scene", "sea;sun"));
       assertThat(rowEach.warnings()).contains(ImportNote.FILES_LISTED_TWICE.sentence("0.png"));
@@ -66,7 +65,7 @@ class TaggedPicturesTest extends PictureReaderFixture {
     for (int i = 0; i < 1600; i++) {
       rows.append("absent%d.png,a%d;b%d\n".formatted(i, i / 40, i % 40));
     }
-    PictureOptions named = PictureOptions.of(UploadOptions.of(Map.of("label", "scene")));
+    UploadOptions named = UploadOptions.of(Map.of("label", "scene"));
 
     try (ParsedDataset dataset = read(listed(rows.toString()), named)) {
       assertThat(dataset.balance().names()).containsExactlyInAnyOrder("sea;sun", "sea", "sun");
@@ -93,7 +92,7 @@ class TaggedPicturesTest extends PictureReaderFixture {
     }
     archive.add("about.csv", table.toString().getBytes(StandardCharsets.UTF_8));
 
-    try (ParsedDataset dataset = read(archive, PictureOptions.UNCHANGED)) {
+    try (ParsedDataset dataset = read(archive, UploadOptions.NONE)) {
       assertThat(dataset.balance().names()).containsExactly("cat", "dog");
     }
   }

@@ -7,8 +7,8 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.awt.Color;
@@ -117,7 +117,7 @@ class UnusualPicturesTest {
   @ParameterizedTest
   @CsvSource({"150, 168x224", "9000, 168x224", "25000, 96x128", "400000, 48x64"})
   void photosStayLargeEnoughForAnEncoderUnlessThereAreVeryMany(int pictures, String size) {
-    assertThat(ItemSizeChoice.choose(List.of(new PictureOptions.Size(3000, 4000)), pictures))
+    assertThat(ItemSizeChoice.choose(List.of(new PictureSize(3000, 4000)), pictures))
         .hasToString(size);
   }
 
@@ -138,12 +138,14 @@ class UnusualPicturesTest {
   }
 
   private ParsedDataset read(byte[] zip, Map<String, String> fields) throws IOException {
-    return PictureDatasetReader.read(
-        new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip"),
-        Optional.empty(),
-        PictureOptions.of(UploadOptions.of(fields)),
-        folder,
-        new StagingLimits(1 << 28, () -> {}),
-        HoldOut.NONE);
+    return new PictureArchiveReader()
+        .read(
+            new Upload(
+                Upload.SentAs.ARCHIVE,
+                new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip"),
+                Optional.empty(),
+                UploadOptions.of(fields),
+                folder,
+                new StagingLimits(1 << 28, () -> {})));
   }
 }

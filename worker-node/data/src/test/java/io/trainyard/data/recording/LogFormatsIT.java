@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
-class LogFormatsIT extends SeriesFixture {
+class LogFormatsIT extends RecordingFixture {
   @Test
   void aLogOf50HertzGivesTheSameRecordingsInEachFormat() throws Exception {
     List<Path> files = WrittenTables.write("logs", folder);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LogWindowsTest extends SeriesFixture {
+class LogWindowsTest extends RecordingFixture {
   @ParameterizedTest
   @ValueSource(
       strings = {"100 seed=1", "1500 seed=2", "400 stride=3", "300 split=time", "700 split=random"})

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NewRecordingsTest extends SeriesFixture {
+class NewRecordingsTest extends RecordingFixture {
   private List<Found> predict(ParsedDataset trained, DatasetFile file) throws IOException {
     List<Found> found = new ArrayList<>();
     new NewRecordings(preparation(trained))

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RecordingFormsTest extends SeriesFixture {
+class RecordingFormsTest extends RecordingFixture {
   private static final String TS = "# made up\n@problemName x\n@classLabel true run walk\n@data\n";
 
   private static String row(int recording, int steps) {

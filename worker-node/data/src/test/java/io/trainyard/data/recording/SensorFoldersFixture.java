@@ -17,7 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Recordings with a table for each sensor. Each x is a line over time, so it shows a shift. */
-abstract class SensorFoldersFixture extends SeriesFixture {
+abstract class SensorFoldersFixture extends RecordingFixture {
   static final int RECORDINGS = 12;
   static final List<String> CLASSES = List.of("run", "walk");
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TimelineTest extends SeriesFixture {
+class TimelineTest extends RecordingFixture {
   private static Timeline of(double... times) {
     return Timeline.of(IntStream.range(0, times.length).toArray(), times, 1000);
   }

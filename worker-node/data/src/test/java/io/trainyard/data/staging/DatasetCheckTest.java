@@ -2,7 +2,7 @@ package io.trainyard.data.staging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.item.Split;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,10 +15,10 @@ class DatasetCheckTest {
     StagingLimits limits = new StagingLimits(1 << 20, () -> {});
     try (ItemStaging staging = ItemStaging.open(folder, limits, HoldOut.NONE)) {
       for (String name : List.of("cat", "Cat", "dog", "cat", "Cat", "dog")) {
-        staging.add(DestinationSplit.TRAINING, name, new byte[1]);
+        staging.add(Split.TRAINING, name, new byte[1]);
       }
 
-      assertThat(DatasetCheck.check(staging, new DatasetFaults(), false))
+      assertThat(DatasetCheck.check(staging, false))
           .singleElement()
           .asString()
           .startsWith("Classes Cat / cat differ only in letter case or a final period.");

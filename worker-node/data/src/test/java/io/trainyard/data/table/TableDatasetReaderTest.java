@@ -15,12 +15,12 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -191,10 +191,9 @@ class TableDatasetReaderTest {
     return TableFiles.read(
         tables.file("t.csv", text),
         Optional.empty(),
-        UploadOptions.NONE,
+        UploadOptions.of(Map.of("testShare", "0.1", "seed", Long.toString(seed))),
         folder,
-        TableFixture.limits(),
-        new HoldOut(0.1, seed));
+        TableFixture.limits());
   }
 
   @ParameterizedTest
@@ -309,8 +308,7 @@ class TableDatasetReaderTest {
                     Optional.empty(),
                     UploadOptions.NONE,
                     folder,
-                    new StagingLimits(500, () -> {}),
-                    HoldOut.NONE))
+                    new StagingLimits(500, () -> {})))
         .hasMessageContaining("limit of 500 bytes");
     assertThat(folder).isDirectoryNotContaining("glob:**.staged");
   }

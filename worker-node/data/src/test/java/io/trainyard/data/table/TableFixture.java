@@ -6,7 +6,6 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
@@ -49,7 +48,7 @@ public final class TableFixture {
       fields.put(option.split("=", 2)[0], option.split("=", 2)[1]);
     }
     UploadOptions given = UploadOptions.of(fields);
-    return TableFiles.read(table, test, given, folder, limits(), HoldOut.of(given));
+    return TableFiles.read(table, test, given, folder, limits());
   }
 
   static StagingLimits limits() {

@@ -184,8 +184,7 @@ class TableSplitsTest extends TableSplitsFixture {
     try (ItemStaging staging =
         ItemStaging.open(tables.folder(), TableFixture.limits(), HoldOut.NONE)) {
       for (int i = 0; i < 7200; i++) {
-        staging.add(
-            ItemStaging.DestinationSplit.TRAINING, i % 10 == 0 ? "rare" : "usual", new byte[1]);
+        staging.add(Split.TRAINING, i % 10 == 0 ? "rare" : "usual", new byte[1]);
       }
 
       SplitAssignment splits = new SplitChoice(staging.pool(1, false), HoldOut.NONE).oneByOne();

@@ -11,7 +11,6 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.engine.model.ModelProvenance;
@@ -95,8 +94,7 @@ final class AssessmentBenchmark {
         Optional.empty(),
         new UploadOptions(label, null, null, null, null, false, null, 0),
         Files.createTempDirectory("assessment"),
-        new StagingLimits(Long.MAX_VALUE, () -> {}),
-        HoldOut.NONE);
+        new StagingLimits(Long.MAX_VALUE, () -> {}));
   }
 
   private String measure(int items, int percentSwapped, Random random) throws IOException {

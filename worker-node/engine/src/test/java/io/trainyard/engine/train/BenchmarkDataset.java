@@ -8,8 +8,8 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.data.picture.PictureDatasetReader;
-import io.trainyard.data.picture.PictureOptions;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.PictureArchiveReader;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
@@ -47,7 +47,7 @@ record BenchmarkDataset(
       UploadOptions options =
           new UploadOptions(source.substring(label + 1), null, null, null, null, false, null, 0);
       DatasetFile table = file(Path.of(source.substring(0, label)));
-      return TableFiles.read(table, Optional.empty(), options, staging, LIMITS, HoldOut.NONE);
+      return TableFiles.read(table, Optional.empty(), options, staging, LIMITS);
     }
     Path path = Path.of(source);
     Optional<IdxFilePaths> idx = idxFiles(path);
@@ -55,8 +55,15 @@ record BenchmarkDataset(
       return IdxDatasetReader.read(idx.get(), staging, LIMITS, HoldOut.NONE);
     }
     DatasetFile archive = file(Files.isDirectory(path) ? zip(path, staging) : path);
-    return PictureDatasetReader.read(
-        archive, Optional.empty(), PictureOptions.UNCHANGED, staging, LIMITS, HoldOut.NONE);
+    return new PictureArchiveReader()
+        .read(
+            new Upload(
+                Upload.SentAs.ARCHIVE,
+                archive,
+                Optional.empty(),
+                UploadOptions.NONE,
+                staging,
+                LIMITS));
   }
 
   private static DatasetFile file(Path path) {

@@ -7,11 +7,11 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.idx.IdxDataset;
 import io.trainyard.data.idx.IdxFilePaths;
-import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -40,7 +40,7 @@ class MnistIT {
     String folder = System.getenv(FOLDER);
     assumeTrue(folder != null, FOLDER + " must name a folder with the four MNIST files");
     try (IdxDataset mnist =
-        IdxDataset.open(files(Path.of(folder)), staging, IdxFileSizeLimit.defaults())) {
+        IdxDataset.open(files(Path.of(folder)), staging, StagingLimits.MAX_FILE_BYTES)) {
       IndexedItems test = mnist.test().orElseThrow();
       EvaluationResult score =
           train(model, mnist.training(), test, Hyperparameters.defaultsOf(model));

@@ -6,7 +6,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.engine.model.NetworkLayout;
@@ -47,8 +46,7 @@ final class TableAccuracyBenchmark {
             Optional.empty(),
             options,
             Files.createTempDirectory("table-accuracy"),
-            new StagingLimits(Long.MAX_VALUE, () -> {}),
-            HoldOut.NONE)) {
+            new StagingLimits(Long.MAX_VALUE, () -> {}))) {
       IndexedItems rows = table.training();
       int[] folds = folds(rows);
       Hyperparameters defaults = defaults(table, rows.items() * (FOLDS - 1) / FOLDS);

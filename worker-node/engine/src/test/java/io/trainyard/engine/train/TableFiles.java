@@ -1,8 +1,8 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.ProfiledTable;
@@ -20,13 +20,13 @@ public final class TableFiles {
       Optional<DatasetFile> test,
       UploadOptions options,
       Path folder,
-      StagingLimits limits,
-      HoldOut holdOut)
+      StagingLimits limits)
       throws IOException {
     try (ProfiledTable profiled =
         ProfiledTable.open(
             table, folder, options.delimiter(), options.header(), ProfiledTable.namesIn(options))) {
-      return TableDatasetReader.read(profiled, test, options, folder, limits, holdOut);
+      return TableDatasetReader.read(
+          profiled, new Upload(Upload.SentAs.TABLE, table, test, options, folder, limits));
     }
   }
 }

@@ -16,7 +16,6 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
-import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.Arrangement;
@@ -124,7 +123,7 @@ public final class DatasetsService implements Datasets {
   private PublishedDataset openMnist(IngestDestination destination, StoreProgressListener progress)
       throws IOException {
     MnistFinder.Found found = mnist.find(progress);
-    StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
+    StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     try (StagingDirectory directory = stagingDirectories.create();
         ParsedDataset dataset =
             IdxDatasetReader.read(found.files(), directory.folder(), limits, HoldOut.NONE)) {

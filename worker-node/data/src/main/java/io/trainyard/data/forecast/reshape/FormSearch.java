@@ -4,8 +4,8 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.detection.AskedColumns;
 import io.trainyard.data.forecast.ForecastColumns;
-import io.trainyard.data.forecast.TimeCells;
 import io.trainyard.data.forecast.TimeParts;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
@@ -60,9 +60,8 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
     String ids = Objects.requireNonNullElse(options.series().idColumn(), "");
     List<String> taken = new ArrayList<>(Arrays.asList(ids.split(",", -1)));
     taken.addAll(Arrays.asList(ids, options.label()));
-    options.columnUses().entrySet().stream()
-        .filter(use -> use.getValue() == ColumnUse.LEFT_OUT || use.getValue() == ColumnUse.NUMBER)
-        .forEach(use -> taken.add(use.getKey()));
+    AskedColumns.withUse(options, ColumnUse.LEFT_OUT).forEach(taken::add);
+    AskedColumns.withUse(options, ColumnUse.NUMBER).forEach(taken::add);
     if (model != null) {
       model.source().inputs().forEach(input -> taken.add(input.column()));
     }
@@ -89,7 +88,7 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
 
   /** Whether the times of the model are years or counters, which newer rows must have, too. */
   boolean countsSteps() {
-    return model != null && TimeCells.isNumber(model.source().timeFormat());
+    return model != null && model.source().timeFormat().isNumber();
   }
 
   List<String> names() {

@@ -7,10 +7,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.data.forecast.TimeCells;
 import io.trainyard.data.kind.Upload;
@@ -111,13 +108,11 @@ final class PlanFile {
         && !counts(source)
         && !planned.isEmpty()
         && source.inputColumns(true).isEmpty()) {
-      throw TrainyardException.of(
-          ErrorCode.INVALID_ITEM,
-          CodedReason.of(
-              ReasonCode.FORECAST_NOT_PLANNED,
-              table.text().name(),
-              source.label(),
-              Words.some(planned, 5)));
+      throw DatasetErrors.invalidItem(
+          ReasonCode.FORECAST_NOT_PLANNED,
+          table.text().name(),
+          source.label(),
+          Words.some(planned, 5));
     }
   }
 

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableForms implements Closeable {
   /** Each works on the result of those before it. */
-  private static final List<Function<FormSearch, Optional<Rewriting>>> FORMS =
+  private static final List<Function<FormSearch, Optional<TableReshape>>> FORMS =
       List.of(
           WideForms::timesAcross,
           TimeForms::periods,
@@ -162,8 +163,8 @@ public final class TableForms implements Closeable {
   }
 
   private void rewrite(boolean onlyHead, Path folder) throws IOException {
-    for (Function<FormSearch, Optional<Rewriting>> form : FORMS) {
-      Rewriting found = form.apply(now).orElse(null);
+    for (Function<FormSearch, Optional<TableReshape>> form : FORMS) {
+      TableReshape found = form.apply(now).orElse(null);
       if (found != null) {
         goOnWith(found.applyTo(now.head(), onlyHead, folder), found.applyTo(now.optionsByName()));
         notes.add(0, found.note());
@@ -197,8 +198,6 @@ public final class TableForms implements Closeable {
 
   @Override
   public void close() throws IOException {
-    for (ProfiledTable table : written) {
-      table.close();
-    }
+    IOUtils.close(written.toArray(Closeable[]::new));
   }
 }

@@ -44,7 +44,7 @@ final class TimeForms {
   private TimeForms() {}
 
   /** Of years, quarters and months below each other, only the shortest are kept. */
-  static Optional<Rewriting> periods(FormSearch table) {
+  static Optional<TableReshape> periods(FormSearch table) {
     String asked = table.options().series().timeColumn();
     if (table.countsSteps()) {
       return Optional.empty();
@@ -56,7 +56,7 @@ final class TimeForms {
             .findFirst();
   }
 
-  private static Optional<Rewriting> periods(FormSearch table, TableColumn column) {
+  private static Optional<TableReshape> periods(FormSearch table, TableColumn column) {
     Function<String, Optional<NamedPeriod>> parser =
         hasBareWeeks(table, column) ? NamedPeriod::bareWeek : NamedPeriod::of;
     if (!table.most(column, MOST, cell -> parser.apply(cell).isPresent())) {
@@ -81,7 +81,7 @@ final class TimeForms {
     ImportNote note =
         examples.size() > 1 ? ImportNote.FORECAST_SHORTEST_PERIODS : ImportNote.FORECAST_PERIODS;
     return Optional.of(
-        new Rewriting(
+        new TableReshape(
             names,
             cells -> {
               Optional<NamedPeriod> period = parser.apply(cells.get(column.index()));
@@ -113,7 +113,7 @@ final class TimeForms {
   }
 
   /** Whatever their columns are called. A year may stand only in the row of its first month. */
-  static Optional<Rewriting> yearAndPart(FormSearch table) {
+  static Optional<TableReshape> yearAndPart(FormSearch table) {
     List<TableColumn> free = table.hasDates() || table.countsSteps() ? List.of() : table.free();
     TableColumn year =
         first(free, one -> table.most(one, 1, cell -> cell.isEmpty() || NamedPeriod.isYear(cell)));
@@ -136,7 +136,7 @@ final class TimeForms {
   }
 
   /** The times of receipts stay apart from their dates, unless the user asks for hours. */
-  static Optional<Rewriting> dateAndHour(FormSearch table) {
+  static Optional<TableReshape> dateAndHour(FormSearch table) {
     List<TableColumn> date = table.hasDates() ? table.time() : List.of();
     TableColumn hour = first(table.free(), one -> !date.contains(one) && isClock(table, one));
     if (hour == null
@@ -209,7 +209,7 @@ final class TimeForms {
   }
 
   /** The time takes the place of its first part. */
-  private static Rewriting joined(
+  private static TableReshape joined(
       FormSearch table, List<TableColumn> parts, String name, Function<List<String>, String> time) {
     BiFunction<List<String>, String, List<String>> row =
         (cells, first) ->
@@ -219,7 +219,7 @@ final class TimeForms {
                 .toList();
     String last = parts.get(parts.size() - 1).name();
     String all = String.join(", ", parts.stream().map(TableColumn::name).toList());
-    return new Rewriting(
+    return new TableReshape(
         row.apply(table.names(), name),
         cells -> List.of(row.apply(cells, time.apply(cells))),
         Map.of("timeColumn", name),

@@ -10,7 +10,7 @@ import io.trainyard.data.forecast.TimeParts;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.TotalsRowDetection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +47,7 @@ final class WideForms {
   private WideForms() {}
 
   /** The names are dates or periods, or months or quarters beside a column of years. */
-  static Optional<Rewriting> timesAcross(FormSearch table) {
+  static Optional<TableReshape> timesAcross(FormSearch table) {
     // Dates and years in the first row look like data.
     boolean named = table.head().header();
     List<String> top = named ? table.names() : table.head().rows().get(0);
@@ -98,14 +98,14 @@ final class WideForms {
         || (name.length() > 5 && NamedPeriod.bareWeek(name).isPresent());
   }
 
-  static Optional<Rewriting> seriesAcross(FormSearch table) {
+  static Optional<TableReshape> seriesAcross(FormSearch table) {
     String label = table.options().label();
     List<TableColumn> time = table.time();
     List<String> top = table.names();
     List<TableColumn> others =
         table.free().stream()
             .filter(one -> !time.contains(one) && !top.get(one.index()).isEmpty())
-            .filter(one -> !DataRows.isTotal(one.name()))
+            .filter(one -> !TotalsRowDetection.isTotal(one.name()))
             .toList();
     List<TableColumn> numbers =
         others.stream().filter(one -> one.use() == ColumnUse.NUMBER).toList();
@@ -162,7 +162,7 @@ final class WideForms {
   }
 
   /** A row for each cell of some columns, with its column's name; the others but totals repeat. */
-  private static Rewriting stacked(
+  private static TableReshape stacked(
       FormSearch table,
       List<String> top,
       List<TableColumn> across,
@@ -170,7 +170,8 @@ final class WideForms {
       DataWarning note) {
     int[] kept =
         table.head().columns().stream()
-            .filter(one -> !across.contains(one) && !DataRows.isTotal(top.get(one.index())))
+            .filter(
+                one -> !across.contains(one) && !TotalsRowDetection.isTotal(top.get(one.index())))
             .mapToInt(TableColumn::index)
             .toArray();
     BiFunction<List<String>, List<String>, List<String>> row =
@@ -180,7 +181,7 @@ final class WideForms {
     if (!added.contains(SERIES) && names.get(0).isEmpty()) {
       names.set(0, SERIES);
     }
-    return new Rewriting(
+    return new TableReshape(
         names,
         cells ->
             across.stream()

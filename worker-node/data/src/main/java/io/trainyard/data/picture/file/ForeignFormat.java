@@ -35,7 +35,7 @@ public enum ForeignFormat {
   ForeignFormat(String title, String advice, String... signatures) {
     this.title = title;
     this.advice = advice;
-    this.signature = Signature.of(signatures);
+    this.signature = MagicBytes.of(signatures);
   }
 
   private static final class Advice {
@@ -46,7 +46,7 @@ public enum ForeignFormat {
   /** Recognises a file by its first bytes, whatever its name. */
   public static Optional<ForeignFormat> of(byte[] file) {
     return Stream.of(values())
-        .filter(format -> Signature.matches(format.signature, file) && !HeifFile.matches(file))
+        .filter(format -> MagicBytes.matches(format.signature, file) && !HeifFile.matches(file))
         .findFirst()
         .or(() -> ofText(file));
   }

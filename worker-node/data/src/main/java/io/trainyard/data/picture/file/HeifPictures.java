@@ -23,10 +23,10 @@ public final class HeifPictures {
       if (result instanceof Result.Converted converted) {
         return converted.file();
       }
-      throw new UnreadablePictureException(
-          result instanceof Result.NoConverter
-              ? ImportNote.FAULT_NO_CONVERTER.sentence(InstallCommand.ofThisComputer())
-              : ImportNote.FAULT_UNDECODABLE.sentence());
+      throw result instanceof Result.NoConverter
+          ? new UnreadablePictureException(
+              ImportNote.FAULT_NO_CONVERTER, InstallCommand.ofThisComputer())
+          : new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE);
     } catch (IOException e) {
       // A full disk is no fault of the picture.
       throw new UncheckedIOException(e);
@@ -36,8 +36,7 @@ public final class HeifPictures {
   static HeifFile header(byte[] file) throws UnreadablePictureException {
     HeifFile header =
         HeifFile.read(file)
-            .orElseThrow(
-                () -> new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence()));
+            .orElseThrow(() -> new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE));
     PictureLimits.checkSize(header.columns(), header.rows(), HeifConverter.MAX_PIXELS);
     return header;
   }

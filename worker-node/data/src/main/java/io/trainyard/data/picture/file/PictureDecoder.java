@@ -8,6 +8,7 @@ import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.HeifFile;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
@@ -74,7 +75,7 @@ public final class PictureDecoder {
       throw e;
     } catch (IOException | RuntimeException e) {
       // ImageIO's decoders throw all kinds of exceptions for damaged files.
-      throw new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence(), e);
+      throw new UnreadablePictureException(e);
     } catch (LinkageError e) {
       throw new UnreadablePictureException(
           "cannot be decoded, because this Java lacks a system library for " + format, e);
@@ -98,7 +99,7 @@ public final class PictureDecoder {
       boolean sideways = ExifOrientation.isSideways(ExifOrientation.of(format, file));
       return new Header(sideways ? width : height, sideways ? height : width);
     } catch (IOException | RuntimeException | LinkageError e) {
-      throw new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence(), e);
+      throw new UnreadablePictureException(e);
     } finally {
       if (reader != null) {
         reader.dispose();
@@ -121,9 +122,15 @@ public final class PictureDecoder {
       MemoryBudget.Share memory)
       throws IOException, UnreadablePictureException {
     ImageReader reader = format.reader();
-    JpegDamage damage = new JpegDamage();
+    // Java's decoder fills the missing part of a JPEG with grey, and only warns about it.
+    AtomicBoolean cutOff = new AtomicBoolean();
     try (ImageInputStream in = new PictureInput(format, file)) {
-      reader.addIIOReadWarningListener(damage);
+      reader.addIIOReadWarningListener(
+          (source, warning) -> {
+            if (warning.contains("premature end of data segment")) {
+              cutOff.set(true);
+            }
+          });
       reader.setInput(in, true, true);
       Header header = new Header(reader.getHeight(0), reader.getWidth(0));
       PictureLimits.checkSize(format, file, header.columns(), header.rows());
@@ -132,7 +139,9 @@ public final class PictureDecoder {
       memory.take(
           PictureMemory.toDecode(format, file, reader, step, preparation.fit() == Fit.DRAWING));
       BufferedImage image = read(reader, step);
-      damage.check();
+      if (cutOff.get()) {
+        throw new UnreadablePictureException(ImportNote.FAULT_CUT_OFF);
+      }
       boolean turns = preparation.fit() != Fit.STRETCH;
       return convert(image, header, preparation, turns ? ExifOrientation.of(format, file) : 1);
     } finally {
@@ -142,15 +151,14 @@ public final class PictureDecoder {
 
   private static PictureFormat format(byte[] file) throws UnreadablePictureException {
     if (file.length == 0) {
-      throw new UnreadablePictureException(ImportNote.FAULT_EMPTY.sentence());
+      throw new UnreadablePictureException(ImportNote.FAULT_EMPTY);
     }
     return PictureFormat.of(file)
         .orElseThrow(
             () ->
-                new UnreadablePictureException(
-                    ForeignFormat.of(file)
-                        .map(ForeignFormat::words)
-                        .orElseGet(ImportNote.FAULT_NO_PICTURE::sentence)));
+                ForeignFormat.of(file)
+                    .map(other -> new UnreadablePictureException(other.words()))
+                    .orElseGet(() -> new UnreadablePictureException(ImportNote.FAULT_NO_PICTURE)));
   }
 
   private static int step(Header header, Fit fit) {

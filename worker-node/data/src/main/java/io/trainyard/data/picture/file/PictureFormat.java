@@ -24,12 +24,12 @@ enum PictureFormat {
   private final Pattern signature;
 
   PictureFormat(String... signatures) {
-    this.signature = Signature.of(signatures);
+    this.signature = MagicBytes.of(signatures);
   }
 
   static Optional<PictureFormat> of(byte[] file) {
     return Stream.of(values())
-        .filter(format -> Signature.matches(format.signature, file))
+        .filter(format -> MagicBytes.matches(format.signature, file))
         .findFirst();
   }
 

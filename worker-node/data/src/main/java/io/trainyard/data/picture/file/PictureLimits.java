@@ -43,7 +43,7 @@ final class PictureLimits {
 
   static void checkSize(long columns, long rows, long most) throws UnreadablePictureException {
     if (columns < 1 || rows < 1 || columns > most || columns * rows > most) {
-      throw new UnreadablePictureException(ImportNote.FAULT_PIXELS.sentence(columns, rows, most));
+      throw new UnreadablePictureException(ImportNote.FAULT_PIXELS, columns, rows, most);
     }
   }
 }

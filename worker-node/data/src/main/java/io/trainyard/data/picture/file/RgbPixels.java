@@ -9,21 +9,12 @@ import java.awt.image.Raster;
  * A picture as red, green and blue bytes, row by row, without transparency. Thread-safe as long as
  * nobody changes the array, which is not copied.
  */
-public final class RgbPixels {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record RgbPixels(int rows, int columns, byte[] rgb) {
   public static final int CHANNELS = 3;
   private static final int WHITE = 255;
   private static final int BYTE_BITS = 8;
   private static final int MAX_BITS = 16;
-
-  private final int rows;
-  private final int columns;
-  private final byte[] rgb;
-
-  public RgbPixels(int rows, int columns, byte[] rgb) {
-    this.rows = rows;
-    this.columns = columns;
-    this.rgb = rgb;
-  }
 
   /**
    * Converts a decoded picture.
@@ -68,18 +59,6 @@ public final class RgbPixels {
       }
     }
     return transparent && opacity > 0 && light / opacity > WHITE / 2;
-  }
-
-  public int rows() {
-    return rows;
-  }
-
-  public int columns() {
-    return columns;
-  }
-
-  public byte[] rgb() {
-    return rgb;
   }
 
   public int value(int row, int column, int channel) {

@@ -1,16 +1,34 @@
 package io.trainyard.data.picture.file;
 
+import io.trainyard.contract.dataset.ImportNote;
 import org.jspecify.annotations.Nullable;
 
 /** A dataset's file is not a supported picture; the message ends a sentence, like "is empty". */
 public final class UnreadablePictureException extends Exception {
   private static final long serialVersionUID = 1L;
+  private final boolean translatable;
 
   public UnreadablePictureException(String why) {
-    super(why);
+    this(why, null);
   }
 
   public UnreadablePictureException(String why, @Nullable Throwable cause) {
     super(why, cause);
+    translatable = false;
+  }
+
+  UnreadablePictureException(ImportNote why, Object... values) {
+    super(why.sentence(values));
+    translatable = true;
+  }
+
+  UnreadablePictureException(Throwable undecodable) {
+    super(ImportNote.FAULT_UNDECODABLE.sentence(), undecodable);
+    translatable = true;
+  }
+
+  /** Whether the message is an {@link ImportNote}, which clients have in their language. */
+  public boolean isTranslatable() {
+    return translatable;
   }
 }

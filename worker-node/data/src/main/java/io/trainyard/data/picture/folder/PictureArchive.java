@@ -2,15 +2,17 @@ package io.trainyard.data.picture.folder;
 
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.LabelledArchive;
-import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
+import org.apache.commons.io.function.IOConsumer;
 
 /** The pictures of an untrusted zip archive, with their splits and classes. Not thread-safe. */
 public final class PictureArchive implements AutoCloseable {
@@ -25,40 +27,19 @@ public final class PictureArchive implements AutoCloseable {
     this.sizeLimit = newSizeLimit();
   }
 
-  /** Receives pictures one after the other. */
-  public interface Visitor {
-    void visit(Picture picture) throws IOException;
-  }
-
-  /** A picture that was not unpacked yet. Different threads may unpack different pictures. */
-  public final class Picture {
-    private final ArchivePath path;
-    private final SplitAndClass place;
-    private final ZipEntry entry;
-    private final UnpackedSizeLimit limit;
-    private boolean counted;
-
-    private Picture(
-        ArchivePath path, SplitAndClass place, ZipEntry entry, UnpackedSizeLimit limit) {
-      this.path = path;
-      this.place = place;
-      this.entry = entry;
-      this.limit = limit;
-    }
-
-    public ArchivePath path() {
-      return path;
-    }
-
-    public SplitAndClass place() {
-      return place;
-    }
-
-    /** Rejects the archive if all its pictures together have far too many pixels. */
-    public HeaderCheck pixelLimit() {
-      return limit;
-    }
-
+  /**
+   * A picture that was not unpacked yet. Different threads may unpack different pictures.
+   *
+   * @param limit also rejects the archive if all its pictures together have far too many pixels
+   * @param counted whether it was unpacked before
+   */
+  public record Picture(
+      ArchivePath path,
+      SplitAndClass place,
+      UntrustedZipFile zip,
+      ZipEntry entry,
+      UnpackedSizeLimit limit,
+      AtomicBoolean counted) {
     /** The size of the file, as the archive declares it. */
     public long bytes() {
       return entry.getSize();
@@ -66,9 +47,9 @@ public final class PictureArchive implements AutoCloseable {
 
     /** Returns the file; throws an exception if it is damaged or too large. */
     public byte[] unpack() throws IOException, UnreadablePictureException {
-      try (InputStream in = archive.zip().open(entry)) {
-        byte[] file = limit.unpack(in, bytes(), counted);
-        counted = true;
+      try (InputStream in = zip.open(entry)) {
+        byte[] file = limit.unpack(in, bytes(), counted.get());
+        counted.set(true);
         return file;
       } catch (ZipException | EOFException e) {
         throw new UnreadablePictureException("cannot be unpacked: the archive is damaged there", e);
@@ -77,7 +58,7 @@ public final class PictureArchive implements AutoCloseable {
   }
 
   /** As {@link LabelledArchive#forEach}. */
-  public List<String> forEach(Visitor visitor) throws IOException {
+  public List<String> forEach(IOConsumer<Picture> visitor) throws IOException {
     return archive.forEach(within(sizeLimit, visitor));
   }
 
@@ -87,12 +68,13 @@ public final class PictureArchive implements AutoCloseable {
   }
 
   /** Visits some pictures from all parts of the archive. */
-  public void forSome(int count, Visitor visitor) throws IOException {
+  public void forSome(int count, IOConsumer<Picture> visitor) throws IOException {
     archive.forSome(count, within(newSizeLimit(), visitor));
   }
 
-  private LabelledArchive.Visitor within(UnpackedSizeLimit limit, Visitor visitor) {
-    return (path, place, entry) -> visitor.visit(new Picture(path, place, entry, limit));
+  private LabelledArchive.Visitor within(UnpackedSizeLimit limit, IOConsumer<Picture> visitor) {
+    return (path, place, entry) ->
+        visitor.accept(new Picture(path, place, archive.zip(), entry, limit, new AtomicBoolean()));
   }
 
   private UnpackedSizeLimit newSizeLimit() {

@@ -64,11 +64,7 @@ public final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
 
   private RuntimeException bomb() {
     return DatasetErrors.invalidFile(
-        archive.name()
-            + " unpacks to far more data than pictures do: over "
-            + BYTES_PER_BYTE
-            + " times its size, or over "
-            + PIXELS_PER_BYTE
-            + " pixels per byte.");
+        "%s unpacks to far more data than pictures do: over %s times its size, or over %s pixels per byte."
+            .formatted(archive.name(), BYTES_PER_BYTE, PIXELS_PER_BYTE));
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.data.recording.folder;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class RecordingPlaces {
     // A few folders of recordings can have further ones in them.
     long inClass =
         recordings.stream().filter(one -> layout.find(one).className().isPresent()).count();
-    this.classFolders = 2 * inClass > recordings.size();
+    this.classFolders = Shares.isMost(inClass, recordings.size());
     this.severalStems = recordings.stream().map(RecordingPlaces::stem).distinct().count() > 1;
   }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * An untrusted zip archive in which a recording is a folder or a zip file with a table for each
@@ -42,13 +43,8 @@ public final class SensorArchive implements Closeable {
   public record Place(SplitAndClass ofFolders, Optional<String> classInName) {}
 
   /** The content can be unpacked while its recording is visited, and lasts until the next is. */
-  public record Sensor(String name, String file, boolean mayBeNotes, Content content) {}
-
-  /** A table in the archive. */
-  @FunctionalInterface
-  public interface Content {
-    DatasetFile unpack() throws IOException;
-  }
+  public record Sensor(
+      String name, String file, boolean mayBeNotes, IOSupplier<DatasetFile> content) {}
 
   private SensorArchive(SensorFiles files, Path folder) {
     this.files = files;

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
+import org.apache.commons.io.function.IOConsumer;
 
 /** The files of one zip archive, and which of them are sensors. Not thread-safe. */
 final class SensorFiles implements Closeable {
@@ -112,13 +113,9 @@ final class SensorFiles implements Closeable {
     return new DatasetFile(copy, outer + Words.safe(path.whole()));
   }
 
-  interface Action {
-    void on(SensorFiles inner) throws IOException;
-  }
-
   /** Acts on a zip file in this one, or returns why it cannot be opened. */
-  Optional<TrainyardException> inside(ArchivePath path, Unpacker unpacker, Action action)
-      throws IOException {
+  Optional<TrainyardException> inside(
+      ArchivePath path, Unpacker unpacker, IOConsumer<SensorFiles> action) throws IOException {
     Path copy = Files.createTempFile(folder, "recording-", ".staged");
     try {
       DatasetFile file = unpack(path, "", unpacker, copy);
@@ -130,7 +127,7 @@ final class SensorFiles implements Closeable {
       }
       try (SensorFiles inner = new SensorFiles(opened, folder, known)) {
         inner.list();
-        action.on(inner);
+        action.accept(inner);
       }
       return Optional.empty();
     } finally {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.detection.Shares;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ record SensorGroup(
             .filter(group -> group.named + Math.min(1, group.metadata.size()) > 1)
             .mapToLong(group -> group.named + group.metadata.size())
             .sum();
-    return 2 * clear > tables.size();
+    return Shares.isMost(clear, tables.size());
   }
 
   /**

@@ -10,8 +10,9 @@ import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.file.PartPath;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
+import org.apache.commons.io.function.IOBiConsumer;
 
 /**
  * The tables of an untrusted zip archive. Folders tell their splits and classes as they do for
@@ -44,7 +46,7 @@ public final class TableArchive implements Closeable {
   private final UntrustedZipFile zip;
   private final FolderLayout layout;
   private final List<Entry> tables = new ArrayList<>();
-  private final LeftOutFiles others = new LeftOutFiles("file", "files");
+  private final LeftOutFiles others = new LeftOutFiles();
   private boolean pictures;
 
   private record Entry(ArchivePath path, ZipEntry entry) {
@@ -57,12 +59,6 @@ public final class TableArchive implements Closeable {
       Matcher name = PAIR.matcher(path.whole());
       return name.matches() ? name.group(1) : "";
     }
-  }
-
-  /** Receives the tables one after the other; the file is deleted afterwards. */
-  @FunctionalInterface
-  public interface Visitor {
-    void visit(DatasetFile file, SplitAndClass place) throws IOException;
   }
 
   private TableArchive(UntrustedZipFile zip, Collection<String> knownClasses) {
@@ -120,7 +116,7 @@ public final class TableArchive implements Closeable {
         tables.stream().map(Entry::path).filter(path -> !path.ending().equals("txt")).toList();
     return !pictures
         && paths.size() >= MIN_FILES
-        && 2 * paths.size() > tables.size()
+        && Shares.isMost(paths.size(), tables.size())
         && paths.stream().map(ArchivePath::folders).distinct().count() > 1;
   }
 
@@ -169,14 +165,15 @@ public final class TableArchive implements Closeable {
         : Optional.empty();
   }
 
-  /** Unpacks each table into the folder. */
-  public void forEach(Path folder, Visitor visitor) throws IOException {
+  /** Unpacks each table into the folder; its file is deleted after the visit. */
+  public void forEach(Path folder, IOBiConsumer<DatasetFile, SplitAndClass> visitor)
+      throws IOException {
     Unpacker unpacker = new Unpacker(zip.file().name());
     Path copy = Files.createTempFile(folder, "recording-", ".staged");
     try {
       for (Entry table : tables) {
         unpacker.unpack(zip, table.entry(), copy);
-        visitor.visit(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
+        visitor.accept(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
       }
     } finally {
       PatientFiles.delete(copy);
@@ -185,19 +182,19 @@ public final class TableArchive implements Closeable {
 
   private SplitAndClass placeOf(Entry table) {
     SplitAndClass place = layout.find(table.path());
-    if (place.className().isPresent() || place.split() != DestinationSplit.TRAINING) {
+    if (place.className().isPresent() || place.split() != Split.TRAINING) {
       return place;
     }
     // Names such as test_01.csv count the trials of an experiment.
     boolean named =
-        tables.size() <= DestinationSplit.values().length
+        tables.size() <= Split.values().length
             && tables.stream().anyMatch(one -> splitOf(one).equals(Optional.of(place.split())));
     return named
         ? new SplitAndClass(splitOf(table).orElse(place.split()), Optional.empty())
         : place;
   }
 
-  private static Optional<DestinationSplit> splitOf(Entry table) {
+  private static Optional<Split> splitOf(Entry table) {
     Matcher pair = PAIR.matcher(table.path().file());
     return SplitName.of(pair.matches() ? pair.group(2) : table.path().file());
   }

@@ -62,12 +62,13 @@ final class JoinedRecording {
    * Hands on the recording, or why there is none. It gets the given label unless a sensor has one.
    */
   void sendTo(TrackSink sink, String otherLabel) throws IOException {
-    if (fastest == null || isTooLarge()) {
-      String why =
-          fastest == null
-              ? ImportNote.FAULT_NO_SENSOR.sentence()
-              : ImportNote.FAULT_SENSOR_VALUES.sentence(StepRows.MAX_VALUES);
-      sink.fault(DatasetFault.ofFile(name, why));
+    if (fastest == null) {
+      sink.noSensor(name);
+      return;
+    }
+    if (isTooLarge()) {
+      sink.fault(
+          DatasetFault.ofFile(name, ImportNote.FAULT_SENSOR_VALUES.sentence(StepRows.MAX_VALUES)));
       return;
     }
     List<String> channels = new ArrayList<>();

@@ -4,10 +4,12 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.detection.AskedColumns;
 import io.trainyard.data.recording.ColumnRoles;
-import io.trainyard.data.recording.Reading;
+import io.trainyard.data.recording.RecordingContext;
 import io.trainyard.data.recording.TrackSink;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +32,20 @@ final class SensorChannels {
   private static final Pattern WHEREABOUTS =
       Pattern.compile("(?i)(epoch|latitude|longitude)(\\W.*)?");
 
-  private final Reading reading;
+  private final RecordingContext context;
   private final Set<String> unusedFiles = new TreeSet<>();
   private final Set<String> unusedColumns = new TreeSet<>();
   private final Set<String> unwanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
   private final Set<String> notFound = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-  SensorChannels(Reading reading) {
-    this.reading = reading;
-    reading.options().columnUses().entrySet().stream()
-        .filter(use -> use.getValue() == ColumnUse.LEFT_OUT)
-        .forEach(use -> unwanted.add(use.getKey()));
+  SensorChannels(RecordingContext context) {
+    this.context = context;
+    AskedColumns.withUse(context.options(), ColumnUse.LEFT_OUT).forEach(unwanted::add);
     notFound.addAll(unwanted);
   }
 
   boolean wants(String sensor) {
-    return isWanted(sensor) && (reading.sensors().isEmpty() || reading.sensors().contains(sensor));
+    return isWanted(sensor) && (context.sensors().isEmpty() || context.sensors().contains(sensor));
   }
 
   ColumnRoles choose(String sensor, ColumnRoles roles) {
@@ -67,7 +67,7 @@ final class SensorChannels {
 
   /** The channels of a single sensor keep their names, so that its file alone gets an answer. */
   List<String> names(String sensor, List<String> columns) {
-    return reading.sensors().size() == 1 ? columns : joinedNames(sensor, columns);
+    return context.sensors().size() == 1 ? columns : joinedNames(sensor, columns);
   }
 
   private static List<String> joinedNames(String sensor, List<String> columns) {
@@ -98,17 +98,11 @@ final class SensorChannels {
 
   /** Throws INVALID_DATASET if no sensor or channel has a name that is to be left out. */
   void report(TrackSink sink) {
-    if (reading.sensors().isEmpty() && !notFound.isEmpty()) {
+    if (context.sensors().isEmpty() && !notFound.isEmpty()) {
       throw DatasetErrors.invalidOption(
           "columnUses", ReasonCode.UNKNOWN_SENSOR, Words.some(List.copyOf(notFound), NAMED));
     }
-    if (!unusedFiles.isEmpty()) {
-      sink.note(
-          ImportNote.SENSOR_FILES_UNUSED.sentence(Words.some(List.copyOf(unusedFiles), NAMED)));
-    }
-    if (!unusedColumns.isEmpty()) {
-      sink.note(
-          ImportNote.COLUMNS_NO_CHANNELS.sentence(Words.some(List.copyOf(unusedColumns), NAMED)));
-    }
+    NamingNotes.of(ImportNote.SENSOR_FILES_UNUSED, unusedFiles, NAMED).ifPresent(sink::note);
+    NamingNotes.of(ImportNote.COLUMNS_NO_CHANNELS, unusedColumns, NAMED).ifPresent(sink::note);
   }
 }

@@ -8,7 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.recording.ArchiveTracks;
 import io.trainyard.data.recording.ColumnRoles;
-import io.trainyard.data.recording.Reading;
+import io.trainyard.data.recording.RecordingContext;
 import io.trainyard.data.recording.RoleDetection;
 import io.trainyard.data.recording.RoleNames;
 import io.trainyard.data.recording.StepRows;
@@ -31,18 +31,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the tables of each recording's sensors. Not thread-safe. */
 public final class SensorReader implements SensorArchive.Visitor {
-  private final Reading reading;
+  private final RecordingContext context;
   private final TrackSink sink;
   private final SensorChannels channels;
   private final boolean classesByName;
   private boolean labelFound;
   private boolean nameUsed;
 
-  public SensorReader(Reading reading, boolean classesByName, TrackSink sink) {
+  public SensorReader(RecordingContext context, boolean classesByName, TrackSink sink) {
     this.classesByName = classesByName;
-    this.reading = reading;
+    this.context = context;
     this.sink = sink;
-    this.channels = new SensorChannels(reading);
+    this.channels = new SensorChannels(context);
   }
 
   @Override
@@ -52,7 +52,7 @@ public final class SensorReader implements SensorArchive.Visitor {
       if (!channels.wants(sensor.name())) {
         unused(sensor.file());
       } else if (!recording.isTooLarge()) {
-        DatasetFile file = sensor.content().unpack();
+        DatasetFile file = sensor.content().get();
         try {
           read(sensor, file, place, recording);
         } catch (TrainyardException e) {
@@ -81,29 +81,29 @@ public final class SensorReader implements SensorArchive.Visitor {
   }
 
   /** Where a name could be the class, no column is guessed to be the label: it may be a channel. */
-  private Reading reading(Place place, List<String> columns) {
+  private RecordingContext context(Place place, List<String> columns) {
     boolean labelled =
-        reading.options().label() == null
+        context.options().label() == null
             ? columns.stream().anyMatch(one -> RoleNames.isLabel(one) || RoleNames.mayBeLabel(one))
-            : reading.findsLabelIn(columns);
+            : context.findsLabelIn(columns);
     labelFound |= labelled;
     SplitAndClass folders = place.ofFolders();
-    return labelled || reading.model() != null || place.classInName().isEmpty()
-        ? reading.in(folders, true)
-        : reading.in(new SplitAndClass(folders.split(), Optional.of("")), true);
+    return labelled || context.model() != null || place.classInName().isEmpty()
+        ? context.in(folders, true)
+        : context.in(new SplitAndClass(folders.split(), Optional.of("")), true);
   }
 
   private void read(Sensor sensor, DatasetFile file, Place place, JoinedRecording recording)
       throws IOException {
     List<Track> tracks = new ArrayList<>();
-    try (TableText text = TableText.open(file, reading.folder())) {
+    try (TableText text = TableText.open(file, context.folder())) {
       if (TsFile.startsLike(text.head())) {
         unused(sensor.file());
         return;
       }
-      ProfiledTable table = ProfiledTable.of(text, reading.options());
-      Reading inner = reading(place, table.layout().names());
-      Reading timed = inner.forSensor(table.layout().names(), recording.clock());
+      ProfiledTable table = ProfiledTable.of(text, context.options());
+      RecordingContext inner = context(place, table.layout().names());
+      RecordingContext timed = inner.forSensor(table.layout().names(), recording.clock());
       TableHead head = TableHead.of(table, timed.options());
       ColumnRoles roles = channels.choose(sensor.name(), RoleDetection.find(head, timed));
       if (!roles.wide() && !roles.values().isEmpty()) {
@@ -149,12 +149,12 @@ public final class SensorReader implements SensorArchive.Visitor {
 
   /** Throws INVALID_DATASET if no sensor has the column that is to be the label. */
   public void report() {
-    String label = reading.options().label();
+    String label = context.options().label();
     if (label != null && !labelFound) {
       throw DatasetErrors.invalidOption(
           "label", ReasonCode.UNKNOWN_SENSOR_COLUMN, Words.printable(label));
     }
-    if (nameUsed && reading.classes().isEmpty()) {
+    if (nameUsed && context.classes().isEmpty()) {
       sink.note(ImportNote.CLASSES_FROM_RECORDINGS.sentence());
     }
     channels.report(sink);

@@ -1,5 +1,6 @@
 package io.trainyard.data.recording.sensor;
 
+import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,7 +33,8 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
     }
     return isSlowBeside(fastest)
         ? own.length < SLOW || within(own, other) > 0
-        : 2 * within(own, other) >= own.length && 2 * within(other, own) >= other.length;
+        : Shares.isHalfOrMore(within(own, other), own.length)
+            && Shares.isHalfOrMore(within(other, own), other.length);
   }
 
   private static long within(double[] times, double[] span) {

@@ -20,6 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,22 +41,12 @@ public final class SoundFile {
 
   private static final Duration CONVERSION_TIME = Duration.ofMinutes(2);
 
-  private final Pieces pieces;
+  private final IOConsumer<float[]> pieces;
   private final float[] piece;
   private long samples;
   private boolean complete = true;
 
-  /** Opens the file, perhaps more than once. */
-  public interface Source {
-    InputStream open() throws IOException;
-  }
-
-  /** Receives the pieces in their order. Only the last one can be shorter. */
-  public interface Pieces {
-    void add(float[] piece) throws IOException;
-  }
-
-  private SoundFile(int length, Pieces pieces) {
+  private SoundFile(int length, IOConsumer<float[]> pieces) {
     this.piece = new float[length];
     this.pieces = pieces;
   }
@@ -61,18 +54,21 @@ public final class SoundFile {
   /**
    * Decodes a file of any name, as far as it goes.
    *
+   * @param source opens the file, perhaps more than once
    * @param length the samples of a piece
+   * @param pieces receives them in their order; only the last one can be shorter
    * @return false if it is cut off or damaged after its start
    */
-  public static boolean read(Source source, int length, Pieces pieces)
+  public static boolean read(IOSupplier<InputStream> source, int length, IOConsumer<float[]> pieces)
       throws IOException, UnreadableSoundException {
     return read(source, length, pieces, ConverterProgram.SEARCH_PATH);
   }
 
-  static boolean read(Source source, int length, Pieces pieces, String searchPath)
+  static boolean read(
+      IOSupplier<InputStream> source, int length, IOConsumer<float[]> pieces, String searchPath)
       throws IOException, UnreadableSoundException {
     SoundFile file = new SoundFile(length, pieces);
-    try (BufferedInputStream in = new BufferedInputStream(source.open())) {
+    try (BufferedInputStream in = new BufferedInputStream(source.get())) {
       Optional<SoundFormat> format = SoundFormat.of(in);
       if (format.isEmpty()) {
         throw new UnreadableSoundException(ImportNote.FAULT_NO_SOUND);
@@ -85,14 +81,14 @@ public final class SoundFile {
       throw new UnreadableSoundException(ImportNote.FAULT_CUT_OFF);
     }
     if (file.samples % length > 0) {
-      pieces.add(Arrays.copyOf(file.piece, (int) (file.samples % length)));
+      pieces.accept(Arrays.copyOf(file.piece, (int) (file.samples % length)));
     }
     return file.complete;
   }
 
   /** Whether a file starts like a sound. */
-  public static boolean isSound(Source source) throws IOException {
-    try (BufferedInputStream in = new BufferedInputStream(source.open())) {
+  public static boolean isSound(IOSupplier<InputStream> source) throws IOException {
+    try (BufferedInputStream in = new BufferedInputStream(source.get())) {
       return SoundFormat.of(in).isPresent();
     } catch (EOFException e) {
       return true; // It ends within an ID3 tag, as reading it will say.
@@ -102,7 +98,7 @@ public final class SoundFile {
   /** Returns false if the file is none for our decoders; it has then given no samples. */
   private boolean decode(SoundFormat format, BufferedInputStream in)
       throws IOException, UnreadableSoundException {
-    Frames frames = guarded(() -> format.open(in).orElse(null));
+    SoundDecoder frames = guarded(() -> format.open(in).orElse(null));
     if (frames == null) {
       return false;
     }
@@ -155,7 +151,7 @@ public final class SoundFile {
     for (float value : block) {
       piece[at++] = Math.max(-1, Math.min(1, value));
       if (at == piece.length) {
-        pieces.add(piece.clone());
+        pieces.accept(piece.clone());
         at = 0;
       }
     }
@@ -165,7 +161,8 @@ public final class SoundFile {
     return new UnreadableSoundException(ImportNote.FAULT_LONG_SOUND, MAX_MINUTES, MAX_MEGABYTES);
   }
 
-  private void convert(Source source, SoundFormat format, List<ConverterProgram> programs)
+  private void convert(
+      IOSupplier<InputStream> source, SoundFormat format, List<ConverterProgram> programs)
       throws IOException, UnreadableSoundException {
     // afconvert is on every Mac, but fails with many formats: only FFmpeg can call a file damaged.
     boolean needsFfmpeg = complete && programs.stream().noneMatch(program -> program.is("ffmpeg"));
@@ -200,18 +197,15 @@ public final class SoundFile {
         : new UnreadableSoundException(ImportNote.FAULT_UNDECODABLE);
   }
 
-  private static void copy(Source source, Path to) throws IOException, UnreadableSoundException {
-    try (InputStream in = source.open();
+  private static void copy(IOSupplier<InputStream> source, Path to)
+      throws IOException, UnreadableSoundException {
+    try (InputStream in = source.get();
         OutputStream out = Files.newOutputStream(to)) {
-      for (int megabytes = 0; megabytes < MAX_MEGABYTES; megabytes++) {
-        byte[] part = in.readNBytes(1 << 20);
-        if (part.length == 0) {
-          return;
-        }
-        out.write(part);
+      long limit = (long) MAX_MEGABYTES << 20;
+      if (IOUtils.copyLarge(in, out, 0, limit) == limit) {
+        throw tooLong();
       }
     }
-    throw tooLong();
   }
 
   /** FFmpeg may prefer the spatial track of a voice memo, which it cannot decode, to the first. */

@@ -57,13 +57,14 @@ enum SoundFormat {
   }
 
   /** Empty if only a converter reads this file. */
-  Optional<Frames> open(BufferedInputStream in) throws IOException {
+  Optional<SoundDecoder> open(BufferedInputStream in) throws IOException {
     String first = peek(in);
     return switch (this) {
-      case WAV -> Optional.of(new WavFrames(in));
-      case FLAC -> Optional.of(new FlacFrames(in));
-      case MP3 -> Optional.of(new Mp3Frames(in, first.contains("Xing") || first.contains("Info")));
-      case OGG -> first.contains("\1vorbis") ? Optional.of(new VorbisFrames(in)) : Optional.empty();
+      case WAV -> Optional.of(new WavDecoder(in));
+      case FLAC -> Optional.of(new FlacDecoder(in));
+      case MP3 -> Optional.of(new Mp3Decoder(in, first.contains("Xing") || first.contains("Info")));
+      case OGG ->
+          first.contains("\1vorbis") ? Optional.of(new VorbisDecoder(in)) : Optional.empty();
       default -> Optional.empty();
     };
   }

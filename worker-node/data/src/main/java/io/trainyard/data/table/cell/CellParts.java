@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Takes lists and codes apart. ONNX exports do the same with patterns. */
 public final class CellParts {
@@ -33,21 +34,12 @@ public final class CellParts {
   /** The different items of a list, in lower case. */
   public static Set<String> items(String cell) {
     Set<String> items = new LinkedHashSet<>();
-    SEPARATOR.splitAsStream(folded(cell)).map(CellParts::unwrapped).forEach(items::add);
+    SEPARATOR
+        .splitAsStream(folded(cell))
+        .map(item -> StringUtils.strip(item, WRAPPING))
+        .forEach(items::add);
     items.remove("");
     return items;
-  }
-
-  private static String unwrapped(String item) {
-    int from = 0;
-    int to = item.length();
-    while (from < to && WRAPPING.indexOf(item.charAt(from)) >= 0) {
-      from++;
-    }
-    while (from < to && WRAPPING.indexOf(item.charAt(to - 1)) >= 0) {
-      to--;
-    }
-    return item.substring(from, to);
   }
 
   private static String folded(String cell) {

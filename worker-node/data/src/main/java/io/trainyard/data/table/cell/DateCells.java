@@ -143,10 +143,7 @@ public final class DateCells {
   }
 
   private void skipWeekday() {
-    int end = 0;
-    while (end < text.length() && Character.isLetter(text.charAt(end))) {
-      end++;
-    }
+    int end = endOfWord(text, 0);
     if (end > 1
         && WEEKDAYS.contains(text.subSequence(0, end).toString().toLowerCase(Locale.ROOT))) {
       at = end;
@@ -176,9 +173,7 @@ public final class DateCells {
       number = number * 10 + text.charAt(at++) - '0';
     }
     if (at == start) {
-      while (at < text.length() && Character.isLetter(text.charAt(at))) {
-        at++;
-      }
+      at = endOfWord(text, at);
       number = MonthNames.find(text.subSequence(start, at).toString());
       if (number == 0 || nameAt >= 0) {
         return false;
@@ -250,5 +245,14 @@ public final class DateCells {
             && day >= 1
             && day <= YearMonth.of(year, month).lengthOfMonth();
     return valid ? LocalDate.of(year, month, day).toEpochDay() : Double.NaN;
+  }
+
+  /** The position behind the letters that start at a position. */
+  static int endOfWord(CharSequence text, int from) {
+    int end = from;
+    while (end < text.length() && Character.isLetter(text.charAt(end))) {
+      end++;
+    }
+    return end;
   }
 }

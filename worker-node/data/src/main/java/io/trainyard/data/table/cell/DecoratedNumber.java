@@ -1,6 +1,7 @@
 package io.trainyard.data.table.cell;
 
 import java.util.Set;
+import org.apache.commons.lang3.StringUtils;
 
 /** A number with a unit, a currency, thousands marks or an exponent. */
 final class DecoratedNumber {
@@ -79,20 +80,13 @@ final class DecoratedNumber {
    */
   private static boolean isNegative(String before, String after, boolean noCents) {
     boolean parentheses = before.contains("(") && after.contains(")");
-    return parentheses || hasMinus(before) || (!noCents && hasMinus(after));
-  }
-
-  private static boolean hasMinus(String text) {
-    return text.chars().anyMatch(c -> MINUS.indexOf(c) >= 0);
+    return parentheses
+        || StringUtils.containsAny(before, MINUS)
+        || (!noCents && StringUtils.containsAny(after, MINUS));
   }
 
   private static String withoutSign(String text) {
-    if (text.isEmpty()) {
-      return text;
-    }
-    StringBuilder unit = new StringBuilder();
-    text.chars().filter(c -> (MINUS + "+()").indexOf(c) < 0).forEach(c -> unit.append((char) c));
-    return unit.toString().strip();
+    return StringUtils.replaceChars(text, MINUS + "+()", "").strip();
   }
 
   private static String withoutMarks(String text) {

@@ -1,5 +1,7 @@
 package io.trainyard.data.table.cell;
 
+import java.util.stream.DoubleStream;
+
 /**
  * Parses numbers as programs and people write them: {@code 1234.5}, {@code 1,234.50 €}, {@code
  * 1.234,5}, {@code 1 234}, {@code 12 %} or {@code 1.5e-3}.
@@ -8,13 +10,8 @@ public final class NumberCells {
   /** So many digits fit a double exactly, and so do the powers of ten that divide them. */
   private static final int EXACT_DIGITS = 15;
 
-  private static final double[] POWERS_OF_TEN = new double[EXACT_DIGITS + 1];
-
-  static {
-    for (int i = 0; i <= EXACT_DIGITS; i++) {
-      POWERS_OF_TEN[i] = Double.parseDouble("1e" + i);
-    }
-  }
+  private static final double[] POWERS_OF_TEN =
+      DoubleStream.iterate(1, power -> 10 * power).limit(EXACT_DIGITS + 1).toArray();
 
   private NumberCells() {}
 

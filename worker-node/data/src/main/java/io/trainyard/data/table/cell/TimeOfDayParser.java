@@ -25,9 +25,7 @@ final class TimeOfDayParser {
 
   private double parse() {
     int start = at;
-    while (at < text.length() && Character.isLetter(text.charAt(at))) {
-      at++;
-    }
+    at = DateCells.endOfWord(text, at);
     int wordEnd = at;
     while (at > start && take(' ')) {
       // Korean and Japanese write the half of the day first.

@@ -18,23 +18,13 @@ public final class ValueText {
 
   /** Returns a number without an exponent, a date with the year first, or a time. */
   public static String of(double value, @Nullable NumericColumnFormat syntax) {
-    if (syntax != null) {
-      switch (syntax) {
-        case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> {
-          LocalDateTime time =
-              LocalDateTime.ofInstant(
-                  Instant.ofEpochMilli(Math.round(value * 1000)), ZoneOffset.UTC);
-          return value % DAY == 0 ? time.toLocalDate().toString() : time.toString();
-        }
-        case TIME -> {
-          if (value >= 0 && value < DAY) {
-            return LocalTime.MIDNIGHT.plus(Math.round(value * 1000), ChronoUnit.MILLIS).toString();
-          }
-        }
-        case DECIMAL_POINT, DECIMAL_COMMA, YES_NO -> {
-          // Written as a number below.
-        }
-      }
+    if (syntax != null && syntax.isDate()) {
+      LocalDateTime time =
+          LocalDateTime.ofInstant(Instant.ofEpochMilli(Math.round(value * 1000)), ZoneOffset.UTC);
+      return value % DAY == 0 ? time.toLocalDate().toString() : time.toString();
+    }
+    if (syntax == NumericColumnFormat.TIME && value >= 0 && value < DAY) {
+      return LocalTime.MIDNIGHT.plus(Math.round(value * 1000), ChronoUnit.MILLIS).toString();
     }
     return value == Math.rint(value) && Math.abs(value) < LARGEST_WHOLE
         ? String.valueOf((long) value)

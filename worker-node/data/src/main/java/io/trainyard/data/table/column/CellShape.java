@@ -1,5 +1,6 @@
 package io.trainyard.data.table.column;
 
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellParts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,11 +63,9 @@ public record CellShape(Form form, long inputs) {
         counts.entrySet().stream()
             .mapToLong(item -> item.getKey().length() * item.getValue())
             .sum();
-    boolean list =
-        10 * several > cells.total()
-            && 10 * repeated >= 7 * all
-            && counts.size() < cells.size()
-            && length <= ITEM_LENGTH * repeated;
+    boolean someHaveSeveral = Shares.exceeds(several, cells.total(), 10);
+    boolean itemsRepeat = Shares.reaches(repeated, all, 70) && counts.size() < cells.size();
+    boolean list = someHaveSeveral && itemsRepeat && length <= ITEM_LENGTH * repeated;
     return list ? new CellShape(Form.LIST, counts.size()) : PLAIN;
   }
 
@@ -86,8 +85,8 @@ public record CellShape(Form form, long inputs) {
     }
     boolean code =
         cells.size() > FEW_CODES
-            && 10 * coded >= 9 * cells.total()
-            && 10 * numbered >= 8 * cells.total()
+            && Shares.isNearlyAll(coded, cells.total())
+            && Shares.reaches(numbered, cells.total(), 80)
             && !areIds(runs, cells);
     long letters = runs.stream().limit(CellParts.MOST_RUNS).mapToLong(Set::size).sum();
     return code ? new CellShape(Form.CODE, letters + CellParts.MOST_RUNS) : PLAIN;
@@ -101,10 +100,11 @@ public record CellShape(Form form, long inputs) {
   private static boolean areIds(List<Set<String>> runs, WordCounts cells) {
     double combinations =
         runs.stream().mapToDouble(run -> Math.max(1, run.size())).reduce(1, (a, b) -> a * b);
-    boolean counter = runs.stream().anyMatch(run -> 100L * run.size() >= 98L * cells.size());
+    boolean counter = runs.stream().anyMatch(run -> Shares.reaches(run.size(), cells.size(), 98));
+    boolean seldomRepeat = cells.total() < 3L * cells.size();
     // A counter that repeats at times has one prefix, unlike postal codes and cabins.
-    return 10L * cells.size() >= 9 * cells.total()
+    return Shares.isNearlyAll(cells.size(), cells.total())
         ? counter || combinations > (double) SPARSE * cells.size()
-        : counter && runs.get(0).size() == 1 && 3L * cells.size() > cells.total();
+        : counter && runs.get(0).size() == 1 && seldomRepeat;
   }
 }

@@ -107,11 +107,9 @@ final class ClassColumn {
     return namedNumber()
         .orElseThrow(
             () ->
-                DatasetErrors.missingOption(
-                        "label",
-                        "Which column has the number to predict? Name it with the option label (--label).",
-                        numbers.stream().map(this::reference).toList())
-                    .withReason(ReasonCode.CLASSES_UNCLEAR));
+                DatasetErrors.unclearLabel(
+                    "Which column has the number to predict? Name it with the option label (--label).",
+                    numbers.stream().map(this::reference).toList()));
   }
 
   /** The only column of numbers with a name such as target. */
@@ -278,14 +276,13 @@ final class ClassColumn {
             ? " Column %s is a quantity, which would be learned as a number.".formatted(last.name())
             : isQuantity(last) && last.use() != ColumnUse.DATE ? " " + quantityOf(last) : "";
     TrainyardException unclear =
-        DatasetErrors.missingOption(
-            "label",
+        DatasetErrors.unclearLabel(
             "Which column is to be predicted? %s%s Name it with the option label (--label)."
                 .formatted(which, quantity),
             offered.stream().map(this::reference).toList());
     return offered.isEmpty() && isQuantity(last)
         ? unclear.withReason(ReasonCode.NO_CLASSES, last.name(), last.profile().texts().size())
-        : unclear.withReason(ReasonCode.CLASSES_UNCLEAR);
+        : unclear;
   }
 
   /** The likeliest come first if the question cannot name all. */

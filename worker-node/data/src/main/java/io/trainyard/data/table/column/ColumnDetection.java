@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides what becomes of each column of a table, by its cells and the options of the upload. */
 public final class ColumnDetection {
@@ -58,11 +59,7 @@ public final class ColumnDetection {
   /** Creates an empty profile for each column of a table. */
   public static List<ColumnProfile> profiles(int columns) {
     int texts = Math.max(MIN_TEXTS_OF_COLUMN, Math.min(MAX_TEXTS_OF_COLUMN, MAX_TEXTS / columns));
-    List<ColumnProfile> profiles = new ArrayList<>();
-    for (int i = 0; i < columns; i++) {
-      profiles.add(new ColumnProfile(texts));
-    }
-    return profiles;
+    return Stream.generate(() -> new ColumnProfile(texts)).limit(columns).toList();
   }
 
   /**
@@ -151,13 +148,15 @@ public final class ColumnDetection {
     return profiles.stream().mapToLong(profile -> profile.numbers().evidence()).sum();
   }
 
-  private boolean usesDecimalComma() {
+  static ColumnTypeDetection rules(
+      TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     Boolean asked = options.decimalComma();
-    return asked != null ? asked : suggestDecimalComma(layout, profiles);
+    boolean comma = asked != null ? asked : suggestDecimalComma(layout, profiles);
+    return new ColumnTypeDetection(comma, options.dayFirst());
   }
 
   private List<TableColumn> understand(DataRows.Source rows) throws IOException {
-    ColumnTypeDetection rules = new ColumnTypeDetection(usesDecimalComma(), options.dayFirst());
+    ColumnTypeDetection rules = rules(layout, profiles, options);
     List<TableColumn> columns = new ArrayList<>();
     for (int i = 0; i < profiles.size(); i++) {
       ColumnProfile profile = profiles.get(i);
@@ -344,10 +343,8 @@ public final class ColumnDetection {
   public static int find(TableLayout layout, String option, String asked) {
     String name = asked.strip();
     List<String> names = layout.names();
-    for (int i = 0; i < names.size(); i++) {
-      if (names.get(i).equals(name)) {
-        return i;
-      }
+    if (names.contains(name)) {
+      return names.indexOf(name);
     }
     for (int i = 0; i < names.size(); i++) {
       if (names.get(i).equalsIgnoreCase(name)) {

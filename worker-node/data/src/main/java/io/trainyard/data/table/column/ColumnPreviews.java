@@ -4,9 +4,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TextColumn;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the columns of a table for people. */
@@ -53,11 +52,23 @@ public final class ColumnPreviews {
 
   /** The most frequent values or, of a column that is left out, the first ones. */
   private static List<String> someValues(TableColumn column) {
-    WordCounts texts = column.profile().texts();
-    Stream<String> values =
-        column.use() == ColumnUse.LEFT_OUT
-            ? IntStream.range(0, texts.size()).mapToObj(texts::word)
-            : column.words().names().stream();
-    return values.limit(ColumnPreview.MAX_VALUES).map(Words::printable).toList();
+    List<String> values =
+        column.use() == ColumnUse.LEFT_OUT ? column.profile().someTexts() : column.words().names();
+    return values.stream().limit(ColumnPreview.MAX_VALUES).map(Words::printable).toList();
+  }
+
+  /** For texts that come from files, which have no gaps, no range and no frequent values. */
+  public static ColumnPreview ofTexts(TextColumn texts, int distinct) {
+    return new ColumnPreview(
+        texts.name(),
+        ColumnUse.CATEGORY,
+        /* reason= */ null,
+        /* gaps= */ 0,
+        distinct,
+        List.of(),
+        null,
+        null,
+        texts.example(),
+        true);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.cell.NumberCells;
@@ -137,7 +138,7 @@ public final class ColumnProfile {
 
   /** Whether a word such as "none" is frequent enough to be a value among other words. */
   boolean areGapWordsValues() {
-    return possibleGaps > 0 && 20 * possibleGaps >= cells;
+    return possibleGaps > 0 && Shares.reaches(possibleGaps, cells, 5);
   }
 
   /** Whether the words are only opposites such as yes and no. */
@@ -150,9 +151,8 @@ public final class ColumnProfile {
    * with the same one or two words.
    */
   boolean areMost(long count) {
-    long values = values();
-    return count > 0
-        && (10 * count >= 9 * values || (3 * count >= 2 * values && differentWords <= 2));
+    boolean twoThirds = 3 * count >= 2 * values();
+    return count > 0 && (Shares.isNearlyAll(count, values()) || (twoThirds && differentWords <= 2));
   }
 
   TwoReadings numbers() {

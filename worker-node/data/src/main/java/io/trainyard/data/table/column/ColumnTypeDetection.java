@@ -6,11 +6,16 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.cell.DateCells;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a column has numbers, dates or words, and how they are written. */
-final class ColumnTypeDetection {
+/**
+ * Decides whether a column has numbers, dates or words, and how they are written.
+ *
+ * @param decimalComma whether numbers have a decimal comma where the column leaves it open
+ * @param dayFirst whether dates start with the day where the column leaves it open; null if nobody
+ *     said so
+ */
+record ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
   private static final double FIRST_COMPACT_DATE = 1900_01_01;
   private static final double LAST_COMPACT_DATE = 2100_12_31;
 
@@ -22,19 +27,6 @@ final class ColumnTypeDetection {
   /** How the last word of a column's name says that it has dates, as in created_at. */
   static final Pattern DATE_NAME =
       Pattern.compile("dates?|.*datum|datetime|timestamp|dob|on|at|fecha|дата|.*(日期|日付|年月日|날짜)");
-
-  private final boolean decimalComma;
-  private final @Nullable Boolean dayFirst;
-
-  /**
-   * @param decimalComma whether numbers have a decimal comma where the column leaves it open
-   * @param dayFirst whether dates start with the day where the column leaves it open; null if
-   *     nobody said so
-   */
-  ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
-    this.decimalComma = decimalComma;
-    this.dayFirst = dayFirst;
-  }
 
   /**
    * Understands a column.
@@ -58,7 +50,8 @@ final class ColumnTypeDetection {
 
   private static ColumnUse suggestedUse(String name, ColumnProfile profile) {
     if (profile.areMost(profile.numbers().count()) && !profile.hasMixedUnits()) {
-      return hasCompactDates(profile) || (isDateName(name) && hasDayCounts(profile))
+      boolean dateName = DATE_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
+      return hasCompactDates(profile) || (dateName && hasDayCounts(profile))
           ? ColumnUse.DATE
           : ColumnUse.NUMBER;
     }
@@ -74,14 +67,7 @@ final class ColumnTypeDetection {
     return range.isWhole()
         && range.lowest() >= FIRST_COMPACT_DATE
         && range.highest() <= LAST_COMPACT_DATE
-        && IntStream.range(0, profile.texts().size())
-            .mapToObj(profile.texts()::word)
-            .allMatch(ColumnTypeDetection::isCompactDate);
-  }
-
-  private static boolean isDateName(String name) {
-    List<String> words = UninformativeColumns.words(name);
-    return !words.isEmpty() && DATE_NAME.matcher(words.get(words.size() - 1)).matches();
+        && profile.someTexts().stream().allMatch(ColumnTypeDetection::isCompactDate);
   }
 
   /** Whether all numbers can be dates of a spreadsheet that lost their format, such as 46105. */

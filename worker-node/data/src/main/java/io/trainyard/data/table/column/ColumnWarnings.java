@@ -11,8 +11,6 @@ import io.trainyard.data.tags.TagSurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What people should know about the way a column was understood. */
 public final class ColumnWarnings {
@@ -123,11 +121,9 @@ public final class ColumnWarnings {
               default -> NumericColumnFormat.DATE_DAY_FIRST;
             });
     CellParser taken = CellParser.of(syntax);
-    return texts().filter(text -> taken.parse(text) != other.parse(text)).findFirst();
-  }
-
-  private Stream<String> texts() {
-    return IntStream.range(0, profile.texts().size()).mapToObj(profile.texts()::word);
+    return profile.someTexts().stream()
+        .filter(text -> taken.parse(text) != other.parse(text))
+        .findFirst();
   }
 
   private void addGaps() {
@@ -144,7 +140,7 @@ public final class ColumnWarnings {
     if (syntax != null && syntax != NumericColumnFormat.YES_NO) {
       CellParser parser = CellParser.of(syntax);
       List<String> odd =
-          texts()
+          profile.someTexts().stream()
               .filter(text -> CellKind.of(text) != CellKind.GAP)
               .filter(text -> Double.isNaN(parser.parse(text)))
               .toList();

@@ -22,11 +22,7 @@ public final class ListingColumns {
   public ListingColumns(TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     this.layout = layout;
     this.profiles = profiles;
-    Boolean comma = options.decimalComma();
-    this.rules =
-        new ColumnTypeDetection(
-            comma == null ? ColumnDetection.suggestDecimalComma(layout, profiles) : comma,
-            options.dayFirst());
+    this.rules = ColumnDetection.rules(layout, profiles, options);
   }
 
   /** The names of the columns with numbers that are neither ids nor constant. */
@@ -67,11 +63,6 @@ public final class ListingColumns {
             && column.use() == ColumnUse.NUMBER
             && NumberLabelDetection.hasCodes(column, repeated);
     return NumberLabelDetection.asLabel(column, codes ? LabelKind.CLASSES : kind);
-  }
-
-  /** A column of numbers as the label, even if they are all the same. */
-  public static TableColumn asNumberLabel(TableColumn column) {
-    return column.asNumberLabel();
   }
 
   /** A column as numbers, dates or words. */

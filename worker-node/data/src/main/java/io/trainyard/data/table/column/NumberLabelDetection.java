@@ -4,12 +4,11 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the label of a table is classes or a number. */
@@ -85,8 +84,7 @@ final class NumberLabelDetection {
   }
 
   private static boolean hasQuantityName(TableColumn column) {
-    List<String> words = UninformativeColumns.words(column.name());
-    return !words.isEmpty() && QUANTITY_NAMES.contains(words.get(words.size() - 1));
+    return QUANTITY_NAMES.contains(UninformativeColumns.lastWord(column.name()));
   }
 
   /** Whether a label that is read as classes may well be meant as a number. */
@@ -106,13 +104,8 @@ final class NumberLabelDetection {
   /** Throws INVALID_DATASET for many different numbers that cannot be read as one quantity. */
   static void checkReadable(TableColumn column) {
     ColumnProfile profile = column.profile();
-    WordCounts texts = profile.texts();
-    boolean numbers =
-        3
-                * IntStream.range(0, texts.size())
-                    .filter(i -> AMOUNT.matcher(texts.word(i)).matches())
-                    .count()
-            >= Math.max(1, texts.size());
+    long amounts = profile.someTexts().stream().filter(AMOUNT.asMatchPredicate()).count();
+    boolean numbers = amounts > 0 && Shares.isThirdOrMore(amounts, profile.texts().size());
     boolean many =
         profile.hasManyTexts()
             || (profile.texts().size() > FEW

@@ -158,7 +158,7 @@ final class NumberProfile {
       return false;
     }
     boolean fromStart = first == 0 || first == 1;
-    return (steady && (fromAnyNumber || fromStart))
-        || (ascending && fromStart && count >= 20 && last <= 2 * count);
+    boolean withRowsMissing = ascending && fromStart && count >= 20 && last <= 2 * count;
+    return (steady && (fromAnyNumber || fromStart)) || withRowsMissing;
   }
 }

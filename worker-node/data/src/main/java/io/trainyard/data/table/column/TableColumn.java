@@ -43,6 +43,10 @@ public record TableColumn(
     this(index, name, use, syntax, reason, gapNumbers, profile, /* text= */ false);
   }
 
+  public static TableColumn labelAmong(List<TableColumn> columns) {
+    return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
+  }
+
   /** Whether the network learns from the column. */
   public boolean isInput() {
     return use != ColumnUse.CLASS && use != ColumnUse.LEFT_OUT;
@@ -56,8 +60,8 @@ public record TableColumn(
   TableColumn restored() {
     boolean numbers =
         use == ColumnUse.LEFT_OUT
-            && (syntax == NumericColumnFormat.DECIMAL_POINT
-                || syntax == NumericColumnFormat.DECIMAL_COMMA)
+            && syntax != null
+            && syntax.isNumber()
             && range().lowest() < range().highest();
     return numbers
         ? new TableColumn(
@@ -89,7 +93,8 @@ public record TableColumn(
     return new TableColumn(index, name, ColumnUse.CLASS, null, null, List.of(), profile);
   }
 
-  TableColumn asNumberLabel() {
+  /** A column of numbers as the label, even if they are all the same. */
+  public TableColumn asNumberLabel() {
     return new TableColumn(
         index, name, ColumnUse.CLASS, syntax, null, range().gapNumbers(), profile);
   }

@@ -28,17 +28,12 @@ public final class TextDetection {
 
   /** Whether the name of a column says that it has texts, as review_text does. */
   public static boolean isTextName(String name) {
-    return endsWith(name, TEXT_NAME);
+    return TEXT_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
 
   /** Whether it says that the column has names, addresses or links. */
   static boolean isOtherName(String name) {
-    return endsWith(name, OTHER_NAME);
-  }
-
-  private static boolean endsWith(String name, Pattern word) {
-    List<String> words = UninformativeColumns.words(name);
-    return !words.isEmpty() && word.matcher(words.get(words.size() - 1)).matches();
+    return OTHER_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
 
   /**

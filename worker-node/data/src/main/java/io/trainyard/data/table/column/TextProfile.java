@@ -1,7 +1,8 @@
 package io.trainyard.data.table.column;
 
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.TextCells;
-import io.trainyard.data.table.cell.Wording;
+import io.trainyard.data.table.cell.TextLikeness;
 
 /** What the words of a column would be as texts. Not thread-safe. */
 final class TextProfile {
@@ -23,20 +24,20 @@ final class TextProfile {
       example = TextCells.shown(text.toString());
     }
     if (added++ < ALL_EXAMINED || added % STEP == 0) {
-      Wording wording = Wording.of(text);
+      TextLikeness wording = TextLikeness.of(text);
       examined++;
-      phrases += wording == Wording.NAME ? 0 : 1;
-      sentences += wording == Wording.SENTENCE ? 1 : 0;
+      phrases += wording == TextLikeness.NAME ? 0 : 1;
+      sentences += wording == TextLikeness.SENTENCE ? 1 : 0;
     }
   }
 
   /** Many reviews and messages are a word or two, so a third is enough. */
   boolean hasSentences() {
-    return sentences > 0 && 3 * sentences >= examined;
+    return sentences > 0 && Shares.isThirdOrMore(sentences, examined);
   }
 
   boolean hasPhrases() {
-    return phrases > 0 && 2 * phrases >= examined;
+    return phrases > 0 && Shares.isHalfOrMore(phrases, examined);
   }
 
   /** The start of the first text. */

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -76,10 +77,10 @@ final class UninformativeColumns {
 
   private static @Nullable String reasonForIds(ColumnProfile profile) {
     if (!profile.hasManyTexts()) {
-      boolean allDiffer = 10L * profile.texts().size() >= 9 * profile.values();
+      boolean allDiffer = Shares.isNearlyAll(profile.texts().size(), profile.values());
       return allDiffer ? ImportNote.COLUMN_LIKE_ID.sentence() : null;
     }
-    return 10L * profile.survey().different() >= 9 * profile.values()
+    return Shares.isNearlyAll(profile.survey().different(), profile.values())
         ? ImportNote.COLUMN_LIKE_ID.sentence()
         : ImportNote.COLUMN_MANY_IDS.sentence(profile.texts().size());
   }
@@ -103,7 +104,7 @@ final class UninformativeColumns {
       return reasonForMany(profile);
     }
     int texts = profile.texts().size();
-    if (texts > FEW_VALUES && 2L * texts > profile.values()) {
+    if (texts > FEW_VALUES && Shares.isMost(texts, profile.values())) {
       return ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(texts, profile.values());
     }
     ColumnWords words = profile.words();
@@ -113,7 +114,7 @@ final class UninformativeColumns {
     }
     long rows = words.total();
     boolean few = different <= FEW_VALUES && rows >= 2L * different;
-    return few || 2 * words.totalOfFrequent(WordSurvey.FREQUENT) >= rows
+    return few || Shares.isHalfOrMore(words.totalOfFrequent(WordSurvey.FREQUENT), rows)
         ? null
         : ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(different, rows);
   }
@@ -132,5 +133,10 @@ final class UninformativeColumns {
         .filter(word -> !word.isEmpty())
         .map(word -> word.toLowerCase(Locale.ROOT))
         .toList();
+  }
+
+  /** Empty if the name has no words. */
+  static String lastWord(String name) {
+    return words(name).stream().reduce("", (earlier, later) -> later);
   }
 }

@@ -50,7 +50,10 @@ final class ValueCounts {
     return counts;
   }
 
-  /** Von Neumann's ratio, of roots because their noise is the same for small and large counts. */
+  /**
+   * Von Neumann's ratio (1941), of roots because their noise is the same for small and large
+   * counts.
+   */
   private static boolean areSmooth(long[] counts) {
     double[] roots = Arrays.stream(counts).mapToDouble(Math::sqrt).toArray();
     double mean = Arrays.stream(roots).average().orElseThrow();

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
@@ -52,7 +53,7 @@ public record WordSurvey(
         mostFrequent(texts),
         texts.size(),
         uncounted == 0,
-        rows > 0 && 2 * repeated >= rows && 2L * texts.size() <= rows,
+        rows > 0 && Shares.isHalfOrMore(repeated, rows) && !Shares.isMost(texts.size(), rows),
         (int) Math.min(most, 4 * length / Math.max(1, texts.total())),
         CellShape.of(texts));
   }

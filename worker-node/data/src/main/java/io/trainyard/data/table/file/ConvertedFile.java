@@ -1,19 +1,20 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ArffFile;
-import io.trainyard.data.table.format.ConversionLimits;
 import io.trainyard.data.table.format.FixedWidthFile;
 import io.trainyard.data.table.format.JsonLinesFile;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
+import io.trainyard.data.table.format.TableLimits;
 import java.io.BufferedReader;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * A text file that was made from a table in another format, or the original file if that is text.
@@ -47,18 +50,6 @@ record ConvertedFile(
     PARQUET
   }
 
-  /** Writes a table to a text file and returns what people should know about it. */
-  interface Conversion {
-    List<String> write(Path text) throws IOException;
-  }
-
-  static final ConversionLimits LIMITS =
-      new ConversionLimits(
-          TableLimits.MAX_UNPACKED_BYTES,
-          TableLimits.MAX_COLUMNS,
-          TableLimits.MAX_CELL_LENGTH,
-          TableLimits.MAX_ROW_LENGTH);
-
   /** Weka's own tables begin with up to 9 KB of comments. */
   private static final int HEAD_BYTES = 1 << 16;
 
@@ -71,10 +62,7 @@ record ConvertedFile(
   private static final Pattern PARQUET = Pattern.compile("PAR1[\\p{Cntrl}&&\\S]");
 
   static ConvertedFile of(DatasetFile file, Path folder) throws IOException {
-    byte[] start;
-    try (InputStream in = Files.newInputStream(file.path())) {
-      start = in.readNBytes(4);
-    }
+    byte[] start = file.start(4);
     if (start.length > 1 && (start[0] & 0xFF) == 0x1F && (start[1] & 0xFF) == 0x8B) {
       return unpackGzip(file, folder);
     }
@@ -86,10 +74,7 @@ record ConvertedFile(
 
   private static ConvertedFile ofText(DatasetFile file, Path folder, boolean temporary)
       throws IOException {
-    byte[] start;
-    try (InputStream in = Files.newInputStream(file.path())) {
-      start = in.readNBytes(HEAD_BYTES);
-    }
+    byte[] start = file.start(HEAD_BYTES);
     if (PARQUET.matcher(new String(start, StandardCharsets.ISO_8859_1)).lookingAt()) {
       return ofParquet(file, List.of(new Part(file.name(), Map.of(), file::path)), folder);
     }
@@ -101,12 +86,11 @@ record ConvertedFile(
       return convertArff(file, folder);
     }
     if (JsonLinesFile.startsLike(file.name(), raw)) {
-      return convert(Origin.JSON_LINES, folder, text -> convertJsonLines(file, text));
+      return convert(Origin.JSON_LINES, folder, text -> JsonLinesFile.convert(file, text));
     }
     if (RULE.matcher(raw).find()) {
       TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
-      int mark = encoding.markBytes();
-      String head = new String(start, mark, start.length - mark, encoding.charset());
+      String head = encoding.decode(start);
       String lines =
           start.length < HEAD_BYTES ? head : head.substring(0, head.lastIndexOf('\n') + 1);
       if (FixedWidthFile.startsLike(lines)) {
@@ -117,29 +101,27 @@ record ConvertedFile(
     return new ConvertedFile(file.path(), Origin.TEXT, temporary, List.of(), List.of());
   }
 
-  static ConvertedFile convert(Origin origin, Path folder, Conversion conversion)
-      throws IOException {
+  /** The conversion writes the text file, and returns what people should know about it. */
+  static ConvertedFile convert(
+      Origin origin, Path folder, IOFunction<Path, List<String>> conversion) throws IOException {
     Path text = Files.createTempFile(folder, "table-", ".txt");
-    try {
-      return new ConvertedFile(text, origin, true, conversion.write(text), List.of());
-    } catch (IOException | RuntimeException e) {
-      PatientFiles.delete(text);
-      throw e;
-    }
+    List<String> warnings =
+        CloseOnFailure.get(() -> PatientFiles.delete(text), () -> conversion.apply(text));
+    return new ConvertedFile(text, origin, true, warnings, List.of());
   }
 
   private static List<String> convertFixedWidth(
       DatasetFile file, TextEncoding encoding, String head, Path text) throws IOException {
-    try (BufferedReader in = open(file, encoding)) {
-      FixedWidthFile.convert(file.name(), head, in, LIMITS, text);
+    try (BufferedReader in = new BufferedReader(encoding.open(file.path()))) {
+      FixedWidthFile.convert(file.name(), head, in, text);
       return Stream.ofNullable(encoding.doubt()).toList();
     }
   }
 
   private static ConvertedFile convertArff(DatasetFile file, Path folder) throws IOException {
     TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
-    try (BufferedReader in = open(file, encoding)) {
-      ArffFile arff = ArffFile.open(file.name(), in, LIMITS);
+    try (BufferedReader in = new BufferedReader(encoding.open(file.path()))) {
+      ArffFile arff = ArffFile.open(file.name(), in);
       return convert(
           arff.endsWithClasses() ? Origin.ARFF_OF_CLASSES : Origin.ARFF,
           folder,
@@ -150,28 +132,17 @@ record ConvertedFile(
     }
   }
 
-  private static List<String> convertJsonLines(DatasetFile file, Path text) throws IOException {
-    JsonLinesFile.convert(file.name(), file.path(), LIMITS, text);
-    return List.of();
-  }
-
   static ConvertedFile ofParquet(DatasetFile file, List<Part> parts, Path folder)
       throws IOException {
-    ParquetTable table = ParquetTable.of(file, parts, folder, LIMITS);
+    ParquetTable table = ParquetTable.of(file, parts, folder);
     ConvertedFile text = convert(Origin.PARQUET, folder, table::writeTo);
     return new ConvertedFile(text.path, text.origin, true, text.warnings, table.unreadColumns());
-  }
-
-  private static BufferedReader open(DatasetFile file, TextEncoding encoding) throws IOException {
-    InputStream in = Files.newInputStream(file.path());
-    in.skipNBytes(encoding.markBytes());
-    return new BufferedReader(new InputStreamReader(in, encoding.charset()));
   }
 
   private static ConvertedFile unpackGzip(DatasetFile file, Path folder) throws IOException {
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file.path()), 1 << 16)) {
       return unpack(file, in, folder);
-    } catch (ZipException | java.io.EOFException e) {
+    } catch (ZipException | EOFException e) {
       throw DatasetErrors.damagedFile(file.name(), e);
     }
   }
@@ -183,13 +154,7 @@ record ConvertedFile(
     String name = file.name();
     Path text = Files.createTempFile(folder, "table-", ".txt");
     try (OutputStream out = Files.newOutputStream(text)) {
-      byte[] buffer = new byte[1 << 16];
-      long bytes = 0;
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        bytes += read;
-        checkSize(name, bytes);
-        out.write(buffer, 0, read);
-      }
+      checkSize(name, IOUtils.copyLarge(in, out, 0, TableLimits.MAX_UNPACKED_BYTES + 1));
     } catch (IOException | RuntimeException e) {
       PatientFiles.delete(text);
       throw e;

@@ -6,6 +6,7 @@ import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.format.RowCountLine;
 import java.io.Closeable;
 import java.io.IOException;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Reads the rows of a table after its header, and leaves out what is no data: empty lines, rules
@@ -112,11 +113,6 @@ public final class DataRows implements Closeable {
           ReasonCode.OPEN_QUOTE, text.name(), Long.toString(row.line()));
     }
     return false;
-  }
-
-  /** Whether a cell says that its row has totals. */
-  public static boolean isTotal(String cell) {
-    return TotalsRowDetection.isTotal(cell);
   }
 
   /** The number of rows with text that are no data, such as footers. */
@@ -232,5 +228,14 @@ public final class DataRows implements Closeable {
   @FunctionalInterface
   public interface Source {
     DataRows open() throws IOException;
+
+    /** Passes on all rows. The same object is filled again for the next one. */
+    default void forEach(IOConsumer<Row> action) throws IOException {
+      try (DataRows rows = open()) {
+        for (Row row = new Row(); rows.read(row); ) {
+          action.accept(row);
+        }
+      }
+    }
   }
 }

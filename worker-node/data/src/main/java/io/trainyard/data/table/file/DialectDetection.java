@@ -3,9 +3,7 @@ package io.trainyard.data.table.file;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellText;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +77,7 @@ final class DialectDetection {
     if (text.head().indexOf('"') < 0 || !text.isHeadComplete()) {
       return dialect;
     }
-    try (RowParser parser = parser(text, dialect)) {
+    try (RowParser parser = RowParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         // Only the end matters.
@@ -88,14 +86,10 @@ final class DialectDetection {
     }
   }
 
-  private static RowParser parser(TableText text, Dialect dialect) throws IOException {
-    return new RowParser(text.name(), new StringReader(text.head()), dialect);
-  }
-
   private static double score(TableText text, Dialect dialect) throws IOException {
     Map<Integer, RowsOfOneLength> byLength = new HashMap<>();
     int rows = 0;
-    try (RowParser parser = parser(text, dialect)) {
+    try (RowParser parser = RowParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         if (row.filled(1) > 0) {
@@ -104,17 +98,11 @@ final class DialectDetection {
         }
       }
     }
-    return highest(byLength, rows);
-  }
-
-  private static double highest(Map<Integer, RowsOfOneLength> byLength, int rows) {
-    Collection<Integer> lengths = byLength.keySet();
     double highest = 0;
-    for (int length : lengths) {
-      RowsOfOneLength same = byLength.getOrDefault(length, new RowsOfOneLength());
-      double share = (double) same.rows / rows;
-      double manyColumns = 1 - 1.0 / length;
-      highest = Math.max(highest, share * share * same.cleanShare() * manyColumns);
+    for (Map.Entry<Integer, RowsOfOneLength> same : byLength.entrySet()) {
+      double share = (double) same.getValue().rows / rows;
+      double manyColumns = 1 - 1.0 / same.getKey();
+      highest = Math.max(highest, share * share * same.getValue().cleanShare() * manyColumns);
     }
     return highest;
   }

@@ -1,7 +1,8 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellKind;
-import io.trainyard.data.table.cell.Wording;
+import io.trainyard.data.table.cell.TextLikeness;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -24,11 +25,7 @@ final class HeaderDetection {
     if (namesYears(first, others)) {
       return true;
     }
-    int votes = 0;
-    for (int column = 0; column < first.size(); column++) {
-      votes += vote(first.get(column), column, others);
-    }
-    return votes > 0;
+    return IntStream.range(0, first.size()).map(at -> vote(first.get(at), at, others)).sum() > 0;
   }
 
   /** Programs that know no names write 0, 1, 2, or years. */
@@ -70,7 +67,7 @@ final class HeaderDetection {
     }
     long measured =
         others.stream().filter(row -> CellKind.of(row.get(column)).isMeasured()).count();
-    if (2 * measured > others.size()) {
+    if (Shares.isMost(measured, others.size())) {
       return CLEAR_VOTE;
     }
     if (others.stream().anyMatch(row -> row.get(column).equals(cell))) {
@@ -81,13 +78,11 @@ final class HeaderDetection {
 
   /** A sentence above others may be the first of them, or the question of a survey. */
   private static boolean isAmongSentences(String cell, int column, List<List<String>> others) {
-    return !others.isEmpty()
-        && others.get(0).size() > 1
-        && Wording.of(cell) != Wording.NAME
-        && 3
-                * others.stream()
-                    .filter(row -> Wording.of(row.get(column)) == Wording.SENTENCE)
-                    .count()
-            > others.size();
+    long sentences =
+        others.stream()
+            .filter(row -> TextLikeness.of(row.get(column)) == TextLikeness.SENTENCE)
+            .count();
+    boolean overAThird = 3 * sentences > others.size();
+    return overAThird && others.get(0).size() > 1 && TextLikeness.of(cell) != TextLikeness.NAME;
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellKind;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -65,13 +65,10 @@ public final class LayoutDetection {
 
   private static List<List<String>> firstRows(TableText text, Dialect dialect) throws IOException {
     List<List<String>> rows = new ArrayList<>();
-    try (RowParser parser = new RowParser(text.name(), new StringReader(text.head()), dialect)) {
+    try (RowParser parser = RowParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (rows.size() < MAX_ROWS && parser.read(row)) {
-        rows.add(
-            IntStream.range(0, row.size())
-                .mapToObj(column -> row.cell(column).toString())
-                .toList());
+        rows.add(row.texts(row.size()));
       }
     }
     if (rows.size() > 1 && rows.size() < MAX_ROWS && !text.isHeadComplete()) {
@@ -212,7 +209,8 @@ public final class LayoutDetection {
     }
     int candidate = start == rows.size() ? firstOfWidth() : start;
     boolean data =
-        rows.subList(0, candidate).stream().anyMatch(row -> 2 * filled(row) > usuallyFilled);
+        rows.subList(0, candidate).stream()
+            .anyMatch(row -> Shares.isMost(filled(row), usuallyFilled));
     return skipComments(data ? firstOfWidth() : candidate);
   }
 
@@ -256,6 +254,6 @@ public final class LayoutDetection {
 
   private static boolean isNumeric(List<List<String>> rows, int column) {
     long numbers = rows.stream().filter(row -> CellKind.of(row.get(column)).isMeasured()).count();
-    return numbers > 0 && 10 * numbers >= 9L * rows.size();
+    return numbers > 0 && Shares.isNearlyAll(numbers, rows.size());
   }
 }

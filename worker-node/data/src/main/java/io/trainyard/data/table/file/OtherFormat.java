@@ -2,6 +2,8 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -52,8 +54,9 @@ enum OtherFormat {
   }
 
   /** Throws INVALID_DATASET with what the file is, if its first bytes show that it is no table. */
-  static void refuse(String name, byte[] head) {
-    OtherFormat found = find(head);
+  static void refuse(DatasetFile file) throws IOException {
+    String name = file.name();
+    OtherFormat found = find(file.start(HEAD));
     if (found != null) {
       throw PACKED.contains(found)
           ? DatasetErrors.invalidFile(

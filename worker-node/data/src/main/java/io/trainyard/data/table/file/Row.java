@@ -2,6 +2,8 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.data.table.cell.CellText;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** One row of a table. It is filled again for the next row. Not thread-safe. */
 public final class Row {
@@ -92,6 +94,11 @@ public final class Row {
     return cell;
   }
 
+  /** Copies of the first cells. */
+  public List<String> texts(int width) {
+    return IntStream.range(0, width).mapToObj(column -> cell(column).toString()).toList();
+  }
+
   /** The number of cells that are not empty; counting stops at {@code enough}. */
   int filled(int enough) {
     int filled = 0;
@@ -99,5 +106,14 @@ public final class Row {
       filled += cell(i).isEmpty() ? 0 : 1;
     }
     return filled;
+  }
+
+  /** The first cell that is not empty; the size if there is none. */
+  int firstFilled() {
+    int first = 0;
+    while (first < cells && cell(first).isEmpty()) {
+      first++;
+    }
+    return first;
   }
 }

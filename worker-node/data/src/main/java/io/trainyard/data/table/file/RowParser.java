@@ -1,9 +1,11 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.format.TableLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.Locale;
 
 /**
@@ -33,6 +35,11 @@ final class RowParser implements Closeable {
     this.delimiter = dialect.delimiter();
     this.blanks = dialect.blanks();
     this.quotes = dialect.quotes();
+  }
+
+  /** For the first lines only. */
+  static RowParser ofHead(TableText text, Dialect dialect) throws IOException {
+    return new RowParser(text.name(), new StringReader(text.head()), dialect);
   }
 
   /** Reads the next row; returns false after the last one. */

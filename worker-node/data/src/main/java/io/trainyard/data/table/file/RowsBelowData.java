@@ -79,10 +79,7 @@ final class RowsBelowData {
     if (wide && (wideRowsAreData || (!afterTotals && row.filled(2) > 1))) {
       return false;
     }
-    int first = 0;
-    while (row.cell(first).isEmpty()) {
-      first++;
-    }
+    int first = row.firstFilled();
     if (CellKind.of(row.cell(first)) != CellKind.WORDS) {
       return false;
     }

@@ -2,13 +2,12 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.file.ConvertedFile.Origin;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -17,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class TableText implements Closeable {
   private static final int HEAD_LINES = 300;
   private static final int HEAD_CHARACTERS = 4 << 20;
-  private static final int HEAD_BYTES = 4096;
 
   private final String name;
   private final ConvertedFile file;
@@ -49,20 +49,15 @@ public final class TableText implements Closeable {
    */
   public static TableText open(DatasetFile file, Path folder) throws IOException {
     ConvertedFile converted = ConvertedFile.of(file, folder);
-    try {
-      byte[] start;
-      try (InputStream in = Files.newInputStream(converted.path())) {
-        start = in.readNBytes(HEAD_BYTES);
-      }
-      if (converted.origin() == Origin.TEXT) {
-        OtherFormat.refuse(file.name(), start);
-      }
-      return new TableText(
-          file.name(), converted, TextEncoding.detect(file.name(), converted.path()));
-    } catch (IOException | RuntimeException e) {
-      converted.close();
-      throw e;
+    return CloseOnFailure.get(converted, () -> of(file, converted));
+  }
+
+  private static TableText of(DatasetFile file, ConvertedFile converted) throws IOException {
+    if (converted.origin() == Origin.TEXT) {
+      OtherFormat.refuse(new DatasetFile(converted.path(), file.name()));
     }
+    return new TableText(
+        file.name(), converted, TextEncoding.detect(file.name(), converted.path()));
   }
 
   /** Takes the cells of rows. */
@@ -71,20 +66,14 @@ public final class TableText implements Closeable {
     void add(List<String> cells) throws IOException;
   }
 
-  /** Gives the cells of rows. */
-  @FunctionalInterface
-  public interface RowSource {
-    void writeTo(Rows out) throws IOException;
-  }
-
   /** Another text that stands for the same file, so it has its name and its warnings. */
-  public TableText rewritten(Path folder, String delimiter, RowSource rows, List<String> more)
-      throws IOException {
-    ConvertedFile.Conversion conversion =
+  public TableText rewritten(
+      Path folder, String delimiter, IOConsumer<Rows> rows, List<String> more) throws IOException {
+    IOFunction<Path, List<String>> conversion =
         path -> {
           long[] written = {0};
           try (Writer out = Files.newBufferedWriter(path)) {
-            rows.writeTo(
+            rows.accept(
                 cells -> {
                   String line =
                       cells.stream()
@@ -149,9 +138,7 @@ public final class TableText implements Closeable {
   }
 
   public Reader reader() throws IOException {
-    InputStream in = Files.newInputStream(file.path());
-    in.skipNBytes(encoding.markBytes());
-    return new InputStreamReader(in, encoding.charset());
+    return encoding.open(file.path());
   }
 
   /** The first lines; the last of them may be cut off. */

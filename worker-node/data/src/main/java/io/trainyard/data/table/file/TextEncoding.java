@@ -1,15 +1,22 @@
 package io.trainyard.data.table.file;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.charset.CodePages;
-import io.trainyard.data.charset.CodePages.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
   private static final int BUFFER = 1 << 16;
+
+  /** In UTF-16, ASCII has a zero in one half of each character, and none in the other. */
+  private static final double MANY_ZEROS = 0.3;
+
+  private static final double FEW_ZEROS = 0.1;
+  private static final double ZEROS_OF_BINARY = 0.01;
 
   /**
    * Detects the encoding: by the byte order mark or, without one, UTF-16 by its zero bytes and
@@ -33,48 +46,46 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
   }
 
   /** Like {@link #detect}, but empty for a binary file. */
-  static Optional<TextEncoding> find(String name, Bytes file) throws IOException {
+  static Optional<TextEncoding> find(String name, IOSupplier<InputStream> file) throws IOException {
     byte[] head;
-    try (InputStream in = file.open()) {
+    try (InputStream in = file.get()) {
       head = in.readNBytes(BUFFER);
     }
-    if (startsWith(head, 0xEF, 0xBB, 0xBF)) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_8, 3, null));
+    for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+      byte[] mark = "\uFEFF".getBytes(charset);
+      if (Arrays.equals(head, 0, Math.min(head.length, mark.length), mark, 0, mark.length)) {
+        return Optional.of(new TextEncoding(charset, mark.length, null));
+      }
     }
-    if (startsWith(head, 0xFF, 0xFE)) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_16LE, 2, null));
+    double even = zeroShare(head, 0);
+    double odd = zeroShare(head, 1);
+    if (Math.max(even, odd) > MANY_ZEROS && Math.min(even, odd) < FEW_ZEROS) {
+      return Optional.of(new TextEncoding(odd > even ? UTF_16LE : UTF_16BE, 0, null));
     }
-    if (startsWith(head, 0xFE, 0xFF)) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_16BE, 2, null));
-    }
-    if (zeroShare(head, 1) > 0.3 && zeroShare(head, 0) < 0.1) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_16LE, 0, null));
-    }
-    if (zeroShare(head, 0) > 0.3 && zeroShare(head, 1) < 0.1) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_16BE, 0, null));
-    }
-    if (zeroShare(head, 0) + zeroShare(head, 1) > 0.01) {
+    if (even + odd > ZEROS_OF_BINARY) {
       return Optional.empty();
     }
     Utf8Sequences sequences = Utf8Sequences.count(file);
     if (sequences.broken == 0) {
-      return Optional.of(new TextEncoding(StandardCharsets.UTF_8, 0, null));
+      return Optional.of(new TextEncoding(UTF_8, 0, null));
     }
     String codePage = CodePages.find(file, sequences.firstLetter);
     Charset charset = Charset.forName(codePage);
     return Optional.of(
-        charset.equals(StandardCharsets.UTF_8)
+        charset.equals(UTF_8)
             ? new TextEncoding(charset, 0, ImportNote.DAMAGED_LETTERS.sentence(name))
             : new TextEncoding(charset, 0, ImportNote.OTHER_ENCODING.sentence(name, codePage)));
   }
 
-  private static boolean startsWith(byte[] head, int... mark) {
-    for (int i = 0; i < mark.length; i++) {
-      if (i >= head.length || (head[i] & 0xFF) != mark[i]) {
-        return false;
-      }
-    }
-    return true;
+  /** Reads the text behind the byte order mark. */
+  Reader open(Path file) throws IOException {
+    InputStream in = Files.newInputStream(file);
+    in.skipNBytes(markBytes);
+    return new InputStreamReader(in, charset);
+  }
+
+  String decode(byte[] start) {
+    return new String(start, markBytes, start.length - markBytes, charset);
   }
 
   /** The share of zeros among every other byte. */
@@ -94,11 +105,11 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
     /** Where the first byte stands that is not ASCII. */
     private long firstLetter = -1;
 
-    static Utf8Sequences count(Bytes file) throws IOException {
+    static Utf8Sequences count(IOSupplier<InputStream> file) throws IOException {
       Utf8Sequences sequences = new Utf8Sequences();
       byte[] buffer = new byte[BUFFER];
       long before = 0;
-      try (InputStream in = file.open()) {
+      try (InputStream in = file.get()) {
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
           for (int i = 0; i < read; i++) {
             if (buffer[i] < 0 || sequences.missing > 0) {

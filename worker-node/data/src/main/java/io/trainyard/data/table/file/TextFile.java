@@ -1,6 +1,7 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.data.detection.Shares;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,13 +32,11 @@ public record TextFile(String text, @Nullable String doubt) {
       return Optional.empty();
     }
     return TextEncoding.find(name, () -> new ByteArrayInputStream(start))
-        .map(encoding -> decode(start, encoding))
-        .filter(file -> 50 * BINARY.matcher(file.text()).results().count() <= file.text().length());
+        .map(encoding -> new TextFile(encoding.decode(start), encoding.doubt()))
+        .filter(TextFile::hasFewControlCharacters);
   }
 
-  private static TextFile decode(byte[] start, TextEncoding encoding) {
-    int mark = encoding.markBytes();
-    return new TextFile(
-        new String(start, mark, start.length - mark, encoding.charset()), encoding.doubt());
+  private boolean hasFewControlCharacters() {
+    return !Shares.exceeds(BINARY.matcher(text).results().count(), text.length(), 2);
   }
 }

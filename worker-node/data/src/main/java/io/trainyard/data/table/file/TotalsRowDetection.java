@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Recognises the totals and means that people write below a table. Not thread-safe. */
-final class TotalsRowDetection {
+public final class TotalsRowDetection {
   private static final int MAX_LENGTH = 12;
   private static final Set<String> WORDS =
       Set.of(
@@ -47,10 +47,7 @@ final class TotalsRowDetection {
     if (refuted) {
       return false;
     }
-    int first = 0;
-    while (first < row.size() && row.cell(first).isEmpty()) {
-      first++;
-    }
+    int first = row.firstFilled();
     if (!isTotal(row.cell(first))) {
       return false;
     }
@@ -69,7 +66,7 @@ final class TotalsRowDetection {
   }
 
   /** Whether a cell says that its row has totals. */
-  static boolean isTotal(CharSequence cell) {
+  public static boolean isTotal(CharSequence cell) {
     if (cell.isEmpty() || cell.length() > MAX_LENGTH || !Character.isLetter(cell.charAt(0))) {
       return false;
     }

@@ -1,10 +1,9 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.data.table.cell.CellKind;
+import io.trainyard.data.table.cell.TextLikeness;
 import io.trainyard.data.table.cell.WordIndex;
-import io.trainyard.data.table.cell.Wording;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +35,7 @@ record TrialSplit(Dialect dialect, List<Line> lines, int width) {
 
     private static boolean isName(String cell) {
       return !CellKind.of(cell).isMeasured()
-          && Wording.of(cell) != Wording.SENTENCE
+          && TextLikeness.of(cell) != TextLikeness.SENTENCE
           && cell.chars().noneMatch(c -> c == ';' || c == '\t' || c == '|');
     }
   }
@@ -44,12 +43,15 @@ record TrialSplit(Dialect dialect, List<Line> lines, int width) {
   static TrialSplit of(TableText text, Dialect dialect) throws IOException {
     List<Line> lines = new ArrayList<>();
     Map<Integer, Integer> sizes = new TreeMap<>(Map.of(0, 0));
-    try (RowParser parser = new RowParser(text.name(), new StringReader(text.head()), dialect)) {
+    try (RowParser parser = RowParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         if (row.filled(1) > 0) {
           lines.add(
-              new Line(row.line(), row.size(), lines.size() < TOP_LINES ? cells(row) : List.of()));
+              new Line(
+                  row.line(),
+                  row.size(),
+                  lines.size() < TOP_LINES ? row.texts(row.size()) : List.of()));
           sizes.merge(row.size(), row.size() > 1 ? 1 : 0, Integer::sum);
         }
       }
@@ -59,10 +61,6 @@ record TrialSplit(Dialect dialect, List<Line> lines, int width) {
     }
     return new TrialSplit(
         dialect, lines, Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey());
-  }
-
-  private static List<String> cells(Row row) {
-    return IntStream.range(0, row.size()).mapToObj(i -> row.cell(i).toString()).toList();
   }
 
   /** The lines that have the usual number of cells. */

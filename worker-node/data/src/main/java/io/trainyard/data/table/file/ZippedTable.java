@@ -37,15 +37,11 @@ final class ZippedTable {
       refuseDocuments(file.name(), zip);
       if (ExcelWorkbook.isIn(zip)) {
         return ConvertedFile.convert(
-            Origin.SHEET,
-            folder,
-            text -> ExcelWorkbook.convert(file.name(), zip, ConvertedFile.LIMITS, text));
+            Origin.SHEET, folder, text -> ExcelWorkbook.convert(file.name(), zip, text));
       }
       if (OpenDocumentSheet.isIn(zip)) {
         return ConvertedFile.convert(
-            Origin.SHEET,
-            folder,
-            text -> OpenDocumentSheet.convert(file.name(), zip, ConvertedFile.LIMITS, text));
+            Origin.SHEET, folder, text -> OpenDocumentSheet.convert(file.name(), zip, text));
       }
       if (zip.stream().anyMatch(entry -> PartPath.isParquet(entry.getName()))
           && ParquetParts.areIn(file)) {

@@ -38,7 +38,6 @@ public final class ArffFile {
 
   private final String name;
   private final Reader in;
-  private final ConversionLimits limits;
   private final List<String> columns = new ArrayList<>();
 
   /** Columns whose only value means yes. Weka's shopping baskets write ? for no. */
@@ -51,10 +50,9 @@ public final class ArffFile {
   private long lineNumber = 1;
   private int last;
 
-  private ArffFile(String name, Reader in, ConversionLimits limits) {
+  private ArffFile(String name, Reader in) {
     this.name = name;
     this.in = in;
-    this.limits = limits;
   }
 
   /** Whether a text that starts like this is such a table. */
@@ -63,8 +61,8 @@ public final class ArffFile {
   }
 
   /** Reads the preamble. */
-  public static ArffFile open(String name, Reader in, ConversionLimits limits) throws IOException {
-    ArffFile arff = new ArffFile(name, in, limits);
+  public static ArffFile open(String name, Reader in) throws IOException {
+    ArffFile arff = new ArffFile(name, in);
     arff.readColumns();
     return arff;
   }
@@ -76,7 +74,7 @@ public final class ArffFile {
 
   /** Writes the table as text with a header. */
   public void writeTo(Path file) throws IOException {
-    try (CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+    try (CommaTextWriter out = new CommaTextWriter(name, file)) {
       out.row(columns);
       for (String line = nextLine(); !line.isEmpty(); line = nextLine()) {
         out.row(cells(line));
@@ -94,7 +92,7 @@ public final class ArffFile {
       if (attribute.matches()) {
         addColumn(unquoted(attribute.group(1)), attribute.group(2));
         length += attribute.group(1).length();
-        limits.checkRow(name, length);
+        TableLimits.checkRow(name, length);
       }
     }
   }
@@ -112,7 +110,7 @@ public final class ArffFile {
             ? unquoted(first.group(1).strip())
             : type.matches("(?is)(string|date).*") ? "" : "0");
     columns.add(title);
-    limits.checkColumns(name, columns.size());
+    TableLimits.checkColumns(name, columns.size());
   }
 
   /** Returns the next line that is not empty and no comment, or an empty text after the last. */
@@ -122,7 +120,7 @@ public final class ArffFile {
       lineNumber += last == '\n' ? 1 : 0;
       StringBuilder text = new StringBuilder();
       for (last = in.read(); last >= 0 && last != '\n' && last != '\r'; last = in.read()) {
-        limits.checkRow(name, text.append((char) last).length());
+        TableLimits.checkRow(name, text.append((char) last).length());
       }
       line = text.toString().strip();
       line = line.startsWith("%") ? "" : line;
@@ -177,7 +175,7 @@ public final class ArffFile {
     Matcher value = pattern.matcher(line);
     while (value.lookingAt()) {
       cells.add(cell(cells.size(), value.group(1)));
-      if (value.group(2) == null || cells.size() > limits.maxColumns()) {
+      if (value.group(2) == null || cells.size() > TableLimits.MAX_COLUMNS) {
         return cells;
       }
       value.region(value.end(), line.length());

@@ -27,12 +27,11 @@ final class CellXml {
   }
 
   /** Returns the text of the element that starts here, and moves to its end. */
-  static String read(XMLStreamReader reader, String name, ConversionLimits limits)
-      throws XMLStreamException {
+  static String read(XMLStreamReader reader, String name) throws XMLStreamException {
     CellXml cell = new CellXml(reader);
     while (cell.depth > 0) {
       cell.advance();
-      limits.checkCell(name, cell.text.length());
+      TableLimits.checkCell(name, cell.text.length());
     }
     return cell.text.toString();
   }

@@ -14,7 +14,6 @@ import java.util.Collection;
 /** Writes cells as text: commas between cells, texts in quotes. Not thread-safe. */
 final class CommaTextWriter implements Closeable {
   private final String name;
-  private final ConversionLimits limits;
   private final Writer out;
   private int column;
   private int filledCells;
@@ -24,9 +23,8 @@ final class CommaTextWriter implements Closeable {
   /**
    * @param name name of the original file for messages
    */
-  CommaTextWriter(String name, Path file, ConversionLimits limits) throws IOException {
+  CommaTextWriter(String name, Path file) throws IOException {
     this.name = name;
-    this.limits = limits;
     // This writer replaces half an emoji, which escapes can spell, instead of failing.
     this.out =
         new BufferedWriter(
@@ -43,7 +41,7 @@ final class CommaTextWriter implements Closeable {
     if (text.isBlank()) {
       return;
     }
-    limits.checkColumns(name, index + 1);
+    TableLimits.checkColumns(name, index + 1);
     for (; column < index; column++) {
       out.append(',');
     }
@@ -67,9 +65,7 @@ final class CommaTextWriter implements Closeable {
     written += column;
     column = 0;
     filledCells = 0;
-    if (written > limits.maxBytes()) {
-      throw limits.tooLarge(name);
-    }
+    TableLimits.checkBytes(name, written);
   }
 
   /** Whether at least a header and a row were written. */

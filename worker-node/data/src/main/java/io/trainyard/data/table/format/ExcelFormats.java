@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 
 /** Tells dates from other numbers, because Excel stores them as numbers with a format. */
-final class ExcelFormats {
+record ExcelFormats(List<Kind> kinds, boolean from1904) {
   /** Excel shows so many digits; the others come from the binary form of the number. */
   private static final MathContext SHOWN_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
 
@@ -38,19 +38,11 @@ final class ExcelFormats {
   private static final Pattern DIGIT = Pattern.compile("[0#?]|general|standard");
 
   /** How the numbers of a cell format are to be read. */
-  private enum Kind {
+  enum Kind {
     NUMBER,
     DATE,
     DURATION,
     PERCENT
-  }
-
-  private final List<Kind> kinds;
-  private final boolean from1904;
-
-  private ExcelFormats(List<Kind> kinds, boolean from1904) {
-    this.kinds = kinds;
-    this.from1904 = from1904;
   }
 
   /**
@@ -58,14 +50,13 @@ final class ExcelFormats {
    *
    * @param from1904 whether its days are counted from 1904, as on old Macs
    */
-  static ExcelFormats read(String name, ZipFile zip, ConversionLimits limits, boolean from1904)
-      throws IOException {
+  static ExcelFormats read(String name, ZipFile zip, boolean from1904) throws IOException {
     List<Kind> kinds = new ArrayList<>();
     if (SheetXml.find(zip, "xl/styles.xml") == null) {
       return new ExcelFormats(kinds, from1904);
     }
     Map<String, String> codes = new HashMap<>();
-    try (SheetXml xml = SheetXml.open(name, zip, "xl/styles.xml", limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, "xl/styles.xml")) {
       boolean cellFormats = false;
       while (xml.next()) {
         cellFormats = xml.starts("cellXfs") || (cellFormats && !xml.ends("cellXfs"));

@@ -21,17 +21,15 @@ public final class ExcelWorkbook {
 
   private final String name;
   private final ZipFile zip;
-  private final ConversionLimits limits;
   private final List<Sheet> sheets = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
   private boolean from1904;
 
   private record Sheet(String title, String relation) {}
 
-  private ExcelWorkbook(String name, ZipFile zip, ConversionLimits limits) {
+  private ExcelWorkbook(String name, ZipFile zip) {
     this.name = name;
     this.zip = zip;
-    this.limits = limits;
   }
 
   public static boolean isIn(ZipFile zip) {
@@ -43,16 +41,15 @@ public final class ExcelWorkbook {
    *
    * @return what people should know, one sentence each
    */
-  public static List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
-      throws IOException {
-    return new ExcelWorkbook(name, zip, limits).convert(file);
+  public static List<String> convert(String name, ZipFile zip, Path file) throws IOException {
+    return new ExcelWorkbook(name, zip).convert(file);
   }
 
   private List<String> convert(Path file) throws IOException {
     readSheets();
     readTexts();
     Map<String, String> parts = readRelations();
-    ExcelFormats formats = ExcelFormats.read(name, zip, limits, from1904);
+    ExcelFormats formats = ExcelFormats.read(name, zip, from1904);
     for (Sheet sheet : sheets) {
       if (writeSheet(parts.getOrDefault(sheet.relation(), ""), formats, file)) {
         return SheetNotes.of(name, sheets.size(), sheet.title());
@@ -62,7 +59,7 @@ public final class ExcelWorkbook {
   }
 
   private void readSheets() throws IOException {
-    try (SheetXml xml = SheetXml.open(name, zip, PART, limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, PART)) {
       while (xml.next()) {
         if (xml.starts("workbookPr")) {
           // An extension of Excel 2013 has a second element with this name.
@@ -76,7 +73,7 @@ public final class ExcelWorkbook {
 
   private Map<String, String> readRelations() throws IOException {
     Map<String, String> parts = new HashMap<>();
-    try (SheetXml xml = SheetXml.open(name, zip, RELATIONS, limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, RELATIONS)) {
       while (xml.next()) {
         if (xml.starts("Relationship")) {
           String target = xml.attribute("Target");
@@ -93,7 +90,7 @@ public final class ExcelWorkbook {
       return;
     }
     long characters = 0;
-    try (SheetXml xml = SheetXml.open(name, zip, "xl/sharedStrings.xml", limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, "xl/sharedStrings.xml")) {
       while (xml.next()) {
         if (xml.starts("si")) {
           texts.add(unescaped(xml.text()));
@@ -108,8 +105,8 @@ public final class ExcelWorkbook {
 
   /** Returns false if the sheet has no table. */
   private boolean writeSheet(String part, ExcelFormats formats, Path file) throws IOException {
-    try (SheetXml xml = SheetXml.open(name, zip, part, limits);
-        CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, part);
+        CommaTextWriter out = new CommaTextWriter(name, file)) {
       int column = -1;
       while (xml.next()) {
         if (xml.starts("c")) {

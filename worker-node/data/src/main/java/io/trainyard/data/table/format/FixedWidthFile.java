@@ -7,22 +7,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The result of a query as SQL Server's sqlcmd and Oracle's SQL*Plus print it: the cells of a
  * column start at the same place, below a line with dashes as wide as the column. Cells may contain
  * blanks.
  */
-public final class FixedWidthFile {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record FixedWidthFile(int[] starts) {
   private static final int MAX_LINE = 1_000_000;
   private static final Pattern RULE = Pattern.compile(" *-+(?: +-+)+ *");
   private static final Pattern DASHES = Pattern.compile("-+");
-
-  private final int[] starts;
-
-  private FixedWidthFile(int[] starts) {
-    this.starts = starts;
-  }
 
   /** Whether a text that starts like this is such a table; the last line may be cut off. */
   public static boolean startsLike(String head) {
@@ -38,12 +34,10 @@ public final class FixedWidthFile {
   }
 
   private static int findRule(List<String> lines) {
-    for (int i = 0; i < lines.size(); i++) {
-      if (RULE.matcher(lines.get(i)).matches()) {
-        return i;
-      }
-    }
-    return -1;
+    return IntStream.range(0, lines.size())
+        .filter(i -> RULE.matcher(lines.get(i)).matches())
+        .findFirst()
+        .orElse(-1);
   }
 
   private static int[] starts(String rule) {
@@ -65,11 +59,10 @@ public final class FixedWidthFile {
    *
    * @param head the start of the text
    */
-  public static void convert(
-      String name, String head, Reader in, ConversionLimits limits, Path file) throws IOException {
+  public static void convert(String name, String head, Reader in, Path file) throws IOException {
     List<String> lines = head.lines().toList();
     FixedWidthFile table = new FixedWidthFile(starts(lines.get(findRule(lines))));
-    try (CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+    try (CommaTextWriter out = new CommaTextWriter(name, file)) {
       StringBuilder line = new StringBuilder();
       for (int c = in.read(); c >= 0; c = in.read()) {
         if (c == '\n') {

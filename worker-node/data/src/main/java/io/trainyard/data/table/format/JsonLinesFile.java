@@ -9,15 +9,18 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,17 +37,11 @@ public final class JsonLinesFile {
       JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
   private final String name;
-  private final ConversionLimits limits;
   private final Set<String> columns = new LinkedHashSet<>();
   private long headerLength;
 
-  private interface RowReceiver {
-    void add(Map<String, StringJoiner> row) throws IOException;
-  }
-
-  private JsonLinesFile(String name, ConversionLimits limits) {
+  private JsonLinesFile(String name) {
     this.name = name;
-    this.limits = limits;
   }
 
   /** Whether a text is such a table. Only its name tells a single row from a JSON document. */
@@ -54,12 +51,13 @@ public final class JsonLinesFile {
   }
 
   /** Writes the table as text with a header. Reads it twice, because any row may add a column. */
-  public static void convert(String name, Path source, ConversionLimits limits, Path file)
-      throws IOException {
-    JsonLinesFile table = new JsonLinesFile(name, limits);
+  public static List<String> convert(DatasetFile given, Path file) throws IOException {
+    String name = given.name();
+    Path source = given.path();
+    JsonLinesFile table = new JsonLinesFile(name);
     table.read(source, row -> {});
     StringJoiner gap = new StringJoiner("");
-    try (CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+    try (CommaTextWriter out = new CommaTextWriter(name, file)) {
       out.row(table.columns);
       table.read(
           source,
@@ -69,9 +67,11 @@ public final class JsonLinesFile {
                       .map(key -> row.getOrDefault(key, gap).toString())
                       .toList()));
     }
+    return List.of();
   }
 
-  private void read(Path source, RowReceiver receiver) throws IOException {
+  private void read(Path source, IOConsumer<Map<String, StringJoiner>> receiver)
+      throws IOException {
     try (JsonParser json = JSON.createParser(source.toFile())) {
       long line = 1;
       try {
@@ -80,7 +80,7 @@ public final class JsonLinesFile {
           if (!json.isExpectedStartObjectToken()) {
             throw invalid(line, null);
           }
-          receiver.add(readRow(json));
+          receiver.accept(readRow(json));
           line++;
         }
       } catch (StreamConstraintsException e) {
@@ -108,9 +108,9 @@ public final class JsonLinesFile {
         String column = column(json.getParsingContext());
         if (token != JsonToken.VALUE_NULL) {
           StringJoiner cell = row.computeIfAbsent(column, key -> new StringJoiner(", "));
-          limits.checkCell(name, cell.add(json.getText()).length());
+          TableLimits.checkCell(name, cell.add(json.getText()).length());
           length += json.getTextLength() + 1;
-          limits.checkRow(name, length);
+          TableLimits.checkRow(name, length);
         }
       }
     }
@@ -128,8 +128,8 @@ public final class JsonLinesFile {
     String column = path.toString();
     if (columns.add(column)) {
       headerLength += column.length();
-      limits.checkColumns(name, columns.size());
-      limits.checkRow(name, headerLength);
+      TableLimits.checkColumns(name, columns.size());
+      TableLimits.checkRow(name, headerLength);
     }
     return column;
   }

@@ -28,13 +28,12 @@ public final class OpenDocumentSheet {
    *
    * @return what people should know, one sentence each
    */
-  public static List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
-      throws IOException {
+  public static List<String> convert(String name, ZipFile zip, Path file) throws IOException {
     Set<String> hiddenStyles = new HashSet<>();
     String style = "";
     String chosen = null;
     int sheets = 0;
-    try (SheetXml xml = SheetXml.open(name, zip, PART, limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, PART)) {
       while (xml.next()) {
         if (xml.starts("style")) {
           style = xml.attribute("name");
@@ -43,7 +42,7 @@ public final class OpenDocumentSheet {
         } else if (xml.starts("table") && !hiddenStyles.contains(xml.attribute("style-name"))) {
           sheets++;
           String title = xml.attribute("name");
-          chosen = chosen == null && writeSheet(name, xml, limits, file) ? title : chosen;
+          chosen = chosen == null && writeSheet(name, xml, file) ? title : chosen;
         }
       }
     }
@@ -53,9 +52,8 @@ public final class OpenDocumentSheet {
     return SheetNotes.of(name, sheets, chosen);
   }
 
-  private static boolean writeSheet(String name, SheetXml xml, ConversionLimits limits, Path file)
-      throws IOException {
-    try (CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+  private static boolean writeSheet(String name, SheetXml xml, Path file) throws IOException {
+    try (CommaTextWriter out = new CommaTextWriter(name, file)) {
       Map<Integer, String> row = new LinkedHashMap<>();
       int copies = 1;
       int column = 0;
@@ -64,7 +62,7 @@ public final class OpenDocumentSheet {
           int end = column + repetitions(xml.attribute("number-columns-repeated"));
           String text = readCell(xml);
           for (; !text.isEmpty() && column < end; column++) {
-            limits.checkColumns(name, column + 1);
+            TableLimits.checkColumns(name, column + 1);
             row.put(column, text);
           }
           column = end;

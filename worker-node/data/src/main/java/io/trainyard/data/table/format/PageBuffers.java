@@ -20,16 +20,16 @@ final class PageBuffers {
 
   private final String name;
   private final Path folder;
-  private final ConversionLimits limits;
+  private final long maxBytes;
 
   /** What is left for large pages. They count twice: packed and unpacked. */
   private long room;
 
-  PageBuffers(String name, Path folder, ConversionLimits limits) {
+  PageBuffers(String name, Path folder, long maxBytes) {
     this.name = name;
     this.folder = folder;
-    this.limits = limits;
-    this.room = 2 * limits.maxBytes();
+    this.maxBytes = maxBytes;
+    this.room = 2 * maxBytes;
   }
 
   /** Reads exactly so many bytes. Throws INVALID_DATASET beforehand if they are too many. */
@@ -38,8 +38,8 @@ final class PageBuffers {
       return onHeap(in, size);
     }
     room -= size;
-    if (size > limits.maxBytes() || room < 0) {
-      throw limits.tooLarge(name);
+    if (size > maxBytes || room < 0) {
+      throw TableLimits.tooLarge(name, maxBytes);
     }
     try (FileChannel file =
         FileChannel.open(

@@ -31,7 +31,6 @@ final class ParquetFile {
 
   private final String name;
   private final FileChannel file;
-  private final ConversionLimits limits;
   private final PageBuffers buffers;
   private final List<RowGroup> groups;
   private final List<ParquetColumn> columns;
@@ -39,18 +38,15 @@ final class ParquetFile {
   /**
    * Reads the footer. Like all methods, it reports damage with runtime exceptions of many kinds.
    */
-  ParquetFile(String name, FileChannel file, ConversionLimits limits, PageBuffers buffers) {
+  ParquetFile(String name, FileChannel file, PageBuffers buffers) {
     this.name = name;
     this.file = file;
-    this.limits = limits;
     this.buffers = buffers;
     FileMetaData footer = footer(name, file);
     this.groups = footer.getRow_groups().stream().filter(group -> group.getNum_rows() > 0).toList();
     this.columns = ParquetColumn.of(footer.getSchema());
-    limits.checkColumns(name, columns.size());
-    if (rows() * columns.size() > limits.maxBytes()) {
-      throw limits.tooLarge(name);
-    }
+    TableLimits.checkColumns(name, columns.size());
+    TableLimits.checkBytes(name, (long) (rows() * columns.size()));
   }
 
   List<ParquetColumn> columns() {
@@ -79,7 +75,7 @@ final class ParquetFile {
     for (RowGroup group : groups) {
       ColumnReader values = open(index, group);
       for (long row = 0; row < group.getNum_rows(); row++) {
-        if (isPresent(values) && !ParquetValues.isText(values.getBinary(), limits)) {
+        if (isPresent(values) && !ParquetValues.isText(values.getBinary())) {
           return false;
         }
         values.consume();
@@ -95,8 +91,7 @@ final class ParquetFile {
       return;
     }
     for (long row = 0; row < group.getNum_rows(); row++) {
-      cells.add(
-          isPresent(values) ? ParquetValues.text(name, columns.get(index), values, limits) : "");
+      cells.add(isPresent(values) ? ParquetValues.text(name, columns.get(index), values) : "");
       values.consume();
     }
   }
@@ -113,9 +108,9 @@ final class ParquetFile {
       int length = 0;
       do {
         String value =
-            isPresent(values) ? ParquetValues.text(name, columns.get(index), values, limits) : "";
+            isPresent(values) ? ParquetValues.text(name, columns.get(index), values) : "";
         length += value.length() + 1;
-        limits.checkCell(name, length);
+        TableLimits.checkCell(name, length);
         if (!value.isEmpty()) {
           list.add(value);
         }

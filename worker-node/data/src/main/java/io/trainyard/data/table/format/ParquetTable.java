@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.apache.commons.io.function.IOSupplier;
 import org.apache.parquet.format.RowGroup;
 
 /**
@@ -31,17 +34,9 @@ public final class ParquetTable {
    * One of the files.
    *
    * @param partition the cells that its folders give to all its rows, by column
+   * @param source provides the file until the next one is asked for
    */
-  public record Part(String name, Map<String, String> partition, Source source) {}
-
-  /** Provides a file until the next one is asked for. */
-  public interface Source {
-    Path file() throws IOException;
-  }
-
-  private interface Visitor {
-    void visit(Part part, ParquetFile file) throws IOException;
-  }
+  public record Part(String name, Map<String, String> partition, IOSupplier<Path> source) {}
 
   /** Several columns of a file can have the same title, so they are counted. */
   private record Key(String title, int twin) {}
@@ -49,7 +44,6 @@ public final class ParquetTable {
   private final String name;
   private final Set<String> labelLists;
   private final Path folder;
-  private final ConversionLimits limits;
   private final Map<Key, Integer> partsWithColumn = new LinkedHashMap<>();
   private final Set<String> unread = new LinkedHashSet<>();
   private final List<Part> filled = new ArrayList<>();
@@ -58,11 +52,10 @@ public final class ParquetTable {
   private long headerLength;
   private double rows;
 
-  private ParquetTable(DatasetFile file, Path folder, ConversionLimits limits) {
+  private ParquetTable(DatasetFile file, Path folder) {
     this.name = file.name();
     this.labelLists = file.labelLists();
     this.folder = folder;
-    this.limits = limits;
   }
 
   /**
@@ -70,10 +63,10 @@ public final class ParquetTable {
    *
    * @param folder for temporary files
    */
-  public static ParquetTable of(
-      DatasetFile file, List<Part> parts, Path folder, ConversionLimits limits) throws IOException {
+  public static ParquetTable of(DatasetFile file, List<Part> parts, Path folder)
+      throws IOException {
     String name = file.name();
-    ParquetTable table = new ParquetTable(file, folder, limits);
+    ParquetTable table = new ParquetTable(file, folder);
     table.forEach(parts, table::addColumns);
     if (table.filled.isEmpty()) {
       throw DatasetErrors.invalidFile(name + " has no rows.").withReason(ReasonCode.NO_ROWS, name);
@@ -110,11 +103,9 @@ public final class ParquetTable {
     }
     filled.add(part);
     rows += file.rows();
-    limits.checkColumns(name, partsWithColumn.size());
-    limits.checkRow(name, headerLength);
-    if (rows * partsWithColumn.size() > limits.maxBytes()) {
-      throw limits.tooLarge(name);
-    }
+    TableLimits.checkColumns(name, partsWithColumn.size());
+    TableLimits.checkRow(name, headerLength);
+    TableLimits.checkBytes(name, (long) (rows * partsWithColumn.size()));
   }
 
   /** Files such as customers and orders share few columns; parts gain or lose some at most. */
@@ -125,7 +116,7 @@ public final class ParquetTable {
     long shared = columns.stream().filter(firstColumns::contains).count();
     if (filled.isEmpty()) {
       firstColumns = columns;
-    } else if (2 * shared <= Math.min(columns.size(), firstColumns.size())) {
+    } else if (!Shares.isMost(shared, Math.min(columns.size(), firstColumns.size()))) {
       throw DatasetErrors.invalidFile(
               "%s and %s have different columns, so they are no parts of one table. Choose one of them."
                   .formatted(filled.get(0).name(), part.name()))
@@ -145,7 +136,7 @@ public final class ParquetTable {
 
   /** Writes the table as text with a header, and returns what people should know about it. */
   public List<String> writeTo(Path text) throws IOException {
-    try (CommaTextWriter out = new CommaTextWriter(name, text, limits)) {
+    try (CommaTextWriter out = new CommaTextWriter(name, text)) {
       out.row(partsWithColumn.keySet().stream().map(Key::title).toList());
       forEach(filled, (part, file) -> write(part, file, out));
     }
@@ -169,7 +160,7 @@ public final class ParquetTable {
   private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {
     Map<Key, Integer> own = positions(file);
     for (RowGroup group : file.groups()) {
-      try (TransposedCells cells = new TransposedCells(name, folder, limits)) {
+      try (TransposedCells cells = new TransposedCells(name, folder)) {
         for (Key key : partsWithColumn.keySet()) {
           cells.startColumn();
           Integer position = own.get(key);
@@ -194,15 +185,16 @@ public final class ParquetTable {
     return positions;
   }
 
-  private void forEach(List<Part> parts, Visitor visitor) throws IOException {
-    PageBuffers buffers = new PageBuffers(name, folder, limits);
+  private void forEach(List<Part> parts, IOBiConsumer<Part, ParquetFile> visitor)
+      throws IOException {
+    PageBuffers buffers = new PageBuffers(name, folder, TableLimits.MAX_UNPACKED_BYTES);
     for (Part part : parts) {
-      try (FileChannel file = FileChannel.open(part.source().file())) {
+      try (FileChannel file = FileChannel.open(part.source().get())) {
         if (file.size() == 0) {
           // Hive leaves such files for tasks without rows, but so does a copy that broke off.
           emptyFiles.add(part.name());
         } else {
-          visitor.visit(part, new ParquetFile(part.name(), file, limits, buffers));
+          visitor.accept(part, new ParquetFile(part.name(), file, buffers));
         }
       } catch (TrainyardException e) {
         throw e;

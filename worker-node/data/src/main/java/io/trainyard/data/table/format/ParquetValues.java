@@ -45,8 +45,7 @@ final class ParquetValues {
   private ParquetValues() {}
 
   /** The current value, which must be present. */
-  static String text(
-      String file, ParquetColumn column, ColumnReader values, ConversionLimits limits) {
+  static String text(String file, ParquetColumn column, ColumnReader values) {
     SchemaElement type = column.element();
     return switch (type.getType()) {
       case BOOLEAN -> Boolean.toString(values.getBoolean());
@@ -59,7 +58,7 @@ final class ParquetValues {
       case INT64 -> whole(type, values.getLong());
       case INT96 -> julian(values.getBinary().toByteBuffer());
       case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> {
-        limits.checkCell(file, values.getBinary().length() / MAX_BYTES_OF_CHARACTER);
+        TableLimits.checkCell(file, values.getBinary().length() / MAX_BYTES_OF_CHARACTER);
         yield bytes(type, copy(values.getBinary()));
       }
     };
@@ -76,8 +75,8 @@ final class ParquetValues {
         && (type.getType() == Type.BYTE_ARRAY || type.getType() == Type.FIXED_LEN_BYTE_ARRAY);
   }
 
-  static boolean isText(Binary value, ConversionLimits limits) {
-    return value.length() / MAX_BYTES_OF_CHARACTER <= limits.maxCellLength()
+  static boolean isText(Binary value) {
+    return value.length() / MAX_BYTES_OF_CHARACTER <= TableLimits.MAX_CELL_LENGTH
         && utf8(copy(value)).filter(text -> text.indexOf('\0') < 0).isPresent();
   }
 

@@ -3,7 +3,6 @@ package io.trainyard.data.table.format;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.Closeable;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
@@ -14,13 +13,14 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an XML part of a spreadsheet element by element. Names are without their namespaces.
  * Unpacks no more than the limit. Not thread-safe.
  */
-final class SheetXml implements Closeable {
+record SheetXml(String name, InputStream in, XMLStreamReader reader) implements Closeable {
   private static final XMLInputFactory FACTORY = XMLInputFactory.newDefaultFactory();
 
   static {
@@ -28,35 +28,26 @@ final class SheetXml implements Closeable {
     FACTORY.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
   }
 
-  private final String name;
-  private final ConversionLimits limits;
-  private final InputStream in;
-  private final XMLStreamReader reader;
-
-  private SheetXml(String name, ConversionLimits limits, InputStream in, XMLStreamReader reader) {
-    this.name = name;
-    this.limits = limits;
-    this.in = in;
-    this.reader = reader;
-  }
-
   /**
    * Opens a part.
    *
    * @param name name of the spreadsheet for messages
    */
-  static SheetXml open(String name, ZipFile zip, String part, ConversionLimits limits)
-      throws IOException {
+  static SheetXml open(String name, ZipFile zip, String part) throws IOException {
     ZipEntry entry = find(zip, part);
     if (entry == null) {
       throw damaged(name, null);
     }
-    if (entry.getSize() > limits.maxBytes()) {
-      throw limits.tooLarge(name);
-    }
-    InputStream in = new LimitedStream(zip.getInputStream(entry), name, limits);
+    TableLimits.checkBytes(name, entry.getSize());
+    // The sizes in an archive may be wrong, so what is unpacked is counted.
+    InputStream in =
+        BoundedInputStream.builder()
+            .setInputStream(zip.getInputStream(entry))
+            .setMaxCount(TableLimits.MAX_UNPACKED_BYTES + 1)
+            .setOnMaxCount((max, bytes) -> TableLimits.checkBytes(name, bytes))
+            .get();
     try {
-      return new SheetXml(name, limits, in, FACTORY.createXMLStreamReader(in));
+      return new SheetXml(name, in, FACTORY.createXMLStreamReader(in));
     } catch (XMLStreamException e) {
       in.close();
       throw damaged(name, e);
@@ -128,7 +119,7 @@ final class SheetXml implements Closeable {
   /** Returns the text of the cell or the part of it that starts here, and moves to its end. */
   String text() {
     try {
-      return CellXml.read(reader, name, limits);
+      return CellXml.read(reader, name);
     } catch (XMLStreamException e) {
       throw damaged(name, e);
     }
@@ -137,34 +128,5 @@ final class SheetXml implements Closeable {
   @Override
   public void close() throws IOException {
     in.close();
-  }
-
-  /** Counts what is unpacked, because the sizes in an archive may be wrong. */
-  private static final class LimitedStream extends FilterInputStream {
-    private final String name;
-    private final ConversionLimits limits;
-    private long bytes;
-
-    LimitedStream(InputStream in, String name, ConversionLimits limits) {
-      super(in);
-      this.name = name;
-      this.limits = limits;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      int read = super.read(buffer, offset, length);
-      bytes += Math.max(0, read);
-      if (bytes > limits.maxBytes()) {
-        throw limits.tooLarge(name);
-      }
-      return read;
-    }
   }
 }

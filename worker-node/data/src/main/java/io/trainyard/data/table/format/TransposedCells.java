@@ -23,15 +23,13 @@ final class TransposedCells implements Closeable {
   private static final int BUFFER_BYTES = 4 << 20;
 
   private final String name;
-  private final ConversionLimits limits;
   private final FileChannel file;
   private final DataOutputStream out;
   private final List<Long> starts = new ArrayList<>();
   private long size;
 
-  TransposedCells(String name, Path folder, ConversionLimits limits) throws IOException {
+  TransposedCells(String name, Path folder) throws IOException {
     this.name = name;
-    this.limits = limits;
     this.file =
         FileChannel.open(
             Files.createTempFile(folder, "columns-", ".staged"),
@@ -46,12 +44,10 @@ final class TransposedCells implements Closeable {
   }
 
   void add(String cell) throws IOException {
-    limits.checkCell(name, cell.length());
+    TableLimits.checkCell(name, cell.length());
     byte[] bytes = cell.getBytes(StandardCharsets.UTF_8);
     size += Integer.BYTES + bytes.length;
-    if (size > limits.maxBytes()) {
-      throw limits.tooLarge(name);
-    }
+    TableLimits.checkBytes(name, size);
     out.writeInt(bytes.length);
     out.write(bytes);
   }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a few columns that determine the label together, such as the parts of a total. It adds the
- * most helpful column until nothing is left to explain, and then drops the needless ones.
+ * Finds a few columns that determine the label together, such as the parts of a total. Stepwise
+ * selection: it adds the most helpful column until nothing is left to explain, and then drops the
+ * needless ones.
  */
 final class DeterminingColumns {
   private static final int MOST_COLUMNS = 4;

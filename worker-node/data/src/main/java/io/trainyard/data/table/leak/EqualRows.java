@@ -2,6 +2,7 @@ package io.trainyard.data.table.leak;
 
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.split.EqualItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
@@ -32,7 +33,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
     if (Groups.count(equal.groups(), pool.size()) == pool.size()) {
       return new EqualRows(equal.groups(), false, List.of());
     }
-    boolean copies = !Coincidence.explains(RowSample.of(pool, inputs, row -> true));
+    boolean copies = !ChanceDuplicates.explains(RowSample.of(pool, inputs, row -> true));
     ImportNote note = equal.noteFor(choice.holdOut());
     boolean together = note == ImportNote.EQUAL_ITEMS && (copies || areExceptions(equal.groups()));
     return new EqualRows(
@@ -43,7 +44,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
 
   /** Where most rows repeat by chance, new rows will, too; so the test must have such rows. */
   private static boolean areExceptions(int[] groups) {
-    return 2 * Groups.count(groups, groups.length) >= groups.length
+    return Shares.isHalfOrMore(Groups.count(groups), groups.length)
         && LARGE * Arrays.stream(Groups.sizes(groups)).max().orElse(0) <= groups.length;
   }
 }

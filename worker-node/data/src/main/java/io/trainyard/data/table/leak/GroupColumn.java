@@ -11,7 +11,6 @@ import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.Comparator;
@@ -86,16 +85,15 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
             .map(column -> new Candidate(column, table))
             .toList();
     if (!candidates.isEmpty()) {
-      try (DataRows rows = table.rows().open()) {
-        for (Row row = new Row(); rows.read(row); ) {
-          double label = table.label().applyAsDouble(row);
-          for (int i = 0; i < candidates.size() && !Double.isNaN(label); i++) {
-            candidates.get(i).ids().add(row.cell(candidates.get(i).column().index()), label);
-          }
-        }
-      }
+      table.rows().forEach(row -> add(row, table.label().applyAsDouble(row), candidates));
     }
     return candidates;
+  }
+
+  private static void add(Row row, double label, List<Candidate> candidates) {
+    if (!Double.isNaN(label)) {
+      candidates.forEach(one -> one.ids().add(row.cell(one.column().index()), label));
+    }
   }
 
   private record Candidate(TableColumn column, RepeatedIds ids) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
@@ -132,7 +133,7 @@ public final class RepeatedIds {
   public Certainty certainty() {
     int ids = count();
     int repeats = rows - ids;
-    boolean coded = 10 * codes >= 9 * rows;
+    boolean coded = Shares.isNearlyAll(codes, rows);
     boolean individuals = name == IdName.ID_OF_INDIVIDUAL || (name == IdName.INDIVIDUAL && coded);
     if (individuals && ids >= MIN_INDIVIDUALS && repeats * RARE >= rows) {
       return Certainty.INDIVIDUALS;
@@ -140,14 +141,14 @@ public final class RepeatedIds {
     if (name != IdName.OTHER) {
       boolean enough =
           ids >= (name == IdName.ID ? fewestIds : Math.min(fewestIds, MIN_INDIVIDUALS))
-              && 5 * repeats >= rows;
+              && Shares.reaches(repeats, rows, 20);
       if (!enough || !labelsDifferAtMost(LOOSE)) {
         return Certainty.NONE;
       }
       // The id of a shop or a product may be just what the model should learn from.
       return labelsDifferAtMost(TIGHT) ? Certainty.IDS : Certainty.PERHAPS;
     }
-    if (ids < fewestIds || 2 * repeats < rows || !labelsDifferAtMost(TIGHT)) {
+    if (ids < fewestIds || !Shares.isHalfOrMore(repeats, rows) || !labelsDifferAtMost(TIGHT)) {
       return Certainty.NONE;
     }
     return coded ? Certainty.IDS : Certainty.PERHAPS;

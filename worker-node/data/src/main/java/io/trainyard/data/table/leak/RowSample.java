@@ -31,7 +31,7 @@ record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) 
     ByteBuffer row = pool.buffer();
     for (int i = 0; i < rows.length; i++) {
       pool.readInputs(rows[i], row);
-      sample.labels[i] = pool.numberLabel() ? pool.number(rows[i]) : pool.label(rows[i]);
+      sample.labels[i] = pool.labelValue(rows[i]);
       for (double[] input : sample.inputs) {
         input[i] = row.getDouble();
       }
@@ -53,7 +53,7 @@ record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) 
     return labels.length;
   }
 
-  /** A reservoir that is shuffled as it fills. */
+  /** Reservoir sampling (Vitter, 1985), shuffled as it fills. */
   private static int[] draw(int rows, int wanted, IntPredicate eligible) {
     SplittableRandom random = new SplittableRandom(0);
     int[] drawn = new int[wanted];

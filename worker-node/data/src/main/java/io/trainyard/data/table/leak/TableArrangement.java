@@ -99,7 +99,7 @@ public final class TableArrangement {
     int[] groups = byTime ? moments(related, recorder.times()) : related;
     SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
     checkSplits(pool, groups, splits);
-    boolean single = !byTime && Groups.count(groups, groups.length) == groups.length;
+    boolean single = !byTime && Groups.areSingle(groups);
     return arrangement(
         pool, splits, single ? Optional.empty() : Optional.of(staging.keep(groups, byTime)));
   }
@@ -138,9 +138,7 @@ public final class TableArrangement {
       warnings.removeAll(group.warnings());
       warnings.add(tested.get());
     }
-    int[] joined = equal.copies() ? Groups.joined(ids, equal.groups()) : ids;
-    // A row that many ids have, such as one of zeros, would chain them all together.
-    return 2 * Groups.count(joined, ids.length) >= Groups.count(ids, ids.length) ? joined : ids;
+    return equal.copies() ? Groups.joinedUnlessChained(ids, equal.groups()) : ids;
   }
 
   private void warnOfColumns(StagedPool pool, List<TableColumn> inputs, IntPredicate rows)
@@ -148,8 +146,8 @@ public final class TableArrangement {
     RowSample sample = RowSample.of(pool, inputs.size(), rows);
     warnings.addAll(
         pool.tags() != null
-            ? GivenAwayLabel.ofTags(sample, pool, table, inputs)
-            : new GivenAwayLabel(sample, pool.numberLabel())
+            ? TargetLeakage.ofTags(sample, pool, table, inputs)
+            : new TargetLeakage(sample, pool.numberLabel())
                 .warnings(table, inputs, pool.classes()));
   }
 

@@ -8,7 +8,6 @@ import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.TableLayout;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,16 +23,11 @@ public record TableScan(
     TableLayout layout,
     List<TableColumn> columns,
     UploadOptions options,
-    Rows rows,
+    DataRows.Source rows,
     ToDoubleFunction<Row> label) {
-  /** Opens the rows. */
-  @FunctionalInterface
-  public interface Rows {
-    DataRows open() throws IOException;
-  }
 
   TableColumn labelColumn() {
-    return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
+    return TableColumn.labelAmong(columns);
   }
 
   long rowCount() {

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.Comparator;
@@ -54,13 +53,7 @@ final class TimeColumn {
             .map(TimeColumn::new)
             .toList();
     if (!candidates.isEmpty()) {
-      try (DataRows rows = table.rows().open()) {
-        for (Row row = new Row(); rows.read(row); ) {
-          for (TimeColumn candidate : candidates) {
-            candidate.add(candidate.parse(row.cell(candidate.column.index())));
-          }
-        }
-      }
+      table.rows().forEach(row -> candidates.forEach(time -> time.add(row)));
     }
     return candidates.stream()
         .filter(TimeColumn::hasTimes)
@@ -92,21 +85,19 @@ final class TimeColumn {
 
   private static boolean hasDates(TableColumn column) {
     NumericColumnFormat syntax = column.syntax();
-    return column.use() != ColumnUse.CLASS
-        && (syntax == NumericColumnFormat.DATE_YEAR_FIRST
-            || syntax == NumericColumnFormat.DATE_DAY_FIRST
-            || syntax == NumericColumnFormat.DATE_MONTH_FIRST);
+    return column.use() != ColumnUse.CLASS && syntax != null && syntax.isDate();
   }
 
   private static boolean mayHaveTimestamps(TableColumn column) {
     NumericColumnFormat syntax = column.syntax();
     return column.use() != ColumnUse.CLASS
-        && (syntax == NumericColumnFormat.DECIMAL_POINT
-            || syntax == NumericColumnFormat.DECIMAL_COMMA)
+        && syntax != null
+        && syntax.isNumber()
         && TIMESTAMP_NAME.matcher(column.name()).matches();
   }
 
-  private void add(double time) {
+  private void add(Row row) {
+    double time = parse(row.cell(column.index()));
     if (!Double.isNaN(time)) {
       forward += time > last ? 1 : 0;
       back += time < last ? 1 : 0;

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
 public final class PredictionRowPreparer {
 
-  /** A number that is more deviations than this from its column's mean counts as missing. */
-  public static final double FARTHEST = RowPreparer.FARTHEST;
-
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final List<String> names;
@@ -175,7 +172,7 @@ public final class PredictionRowPreparer {
   /** A number that no network can compute with counts as missing. */
   private double usable(InputColumn input, Object cell, double value, PredictionRowNotes ofRow) {
     if (input instanceof NumberInput number
-        && Math.abs(value - number.mean()) > FARTHEST * number.deviation()) {
+        && Math.abs(value - number.mean()) > RowPreparer.FARTHEST * number.deviation()) {
       ofRow.addUnknown(input, CellText.of(cell.toString()));
       return Double.NaN;
     }
@@ -215,19 +212,11 @@ public final class PredictionRowPreparer {
     if (!Double.isFinite(value) || input.gaps().contains(ValueText.of(value, null))) {
       return Double.NaN;
     }
-    if (!isDate(input)) {
+    if (!input.syntax().isDate()) {
       return value;
     }
     double seconds = CellParser.of(input.syntax()).parse(ValueText.of(value, null));
     return Double.isNaN(seconds) ? EpochTime.seconds(value) : seconds;
-  }
-
-  /** Whether the numbers of a column are seconds since 1970. */
-  public static boolean isDate(NumberInput input) {
-    return switch (input.syntax()) {
-      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
-      case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
-    };
   }
 
   /**

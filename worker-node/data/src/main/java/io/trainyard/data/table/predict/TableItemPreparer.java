@@ -108,11 +108,9 @@ public final class TableItemPreparer implements ItemPreparer {
   }
 
   private static long memory(List<String> cells) {
-    long bytes = 0;
-    for (String cell : cells) {
-      bytes += EMPTY_CELL_BYTES + (long) Character.BYTES * cell.length();
-    }
-    return bytes;
+    return cells.stream()
+        .mapToLong(cell -> EMPTY_CELL_BYTES + (long) Character.BYTES * cell.length())
+        .sum();
   }
 
   private ItemSink.@Nullable LabelColumn labelColumn(TableRows table) {
@@ -174,13 +172,8 @@ public final class TableItemPreparer implements ItemPreparer {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_ITEM,
           "item",
-          "This model needs one value for each of its "
-              + inputs.size()
-              + " columns, not "
-              + values.size()
-              + ": "
-              + columns()
-              + ".");
+          "This model needs one value for each of its %s columns, not %s: %s."
+              .formatted(inputs.size(), values.size(), columns()));
     }
     Map<String, @Nullable Object> cells = new LinkedHashMap<>();
     for (int i = 0; i < values.size(); i++) {

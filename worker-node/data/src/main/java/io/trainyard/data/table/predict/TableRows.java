@@ -5,11 +5,11 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ImportCellReader;
 import io.trainyard.data.table.ProfiledTable;
-import io.trainyard.data.table.ProfiledTable.LayoutSource;
 import io.trainyard.data.table.TableWarnings;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ColumnDetection;
@@ -19,6 +19,7 @@ import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.SkippedRows;
+import io.trainyard.data.table.file.TableLayout;
 import io.trainyard.data.table.file.TableText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,16 +50,12 @@ public final class TableRows implements Closeable {
   }
 
   /**
-   * Opens a file and reads it once to find out how its cells are written.
+   * Opens a file and reads it once to find out how its cells are written. Throws INVALID_DATASET if
+   * it is no table.
    *
    * @param folder for the text of compressed files and spreadsheets
-   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file is no table
+   * @param column one that the table is expected to have, if any
    */
-  public static TableRows open(DatasetFile file, Path folder) throws IOException {
-    return openWith(file, folder, null);
-  }
-
-  /** The same for a table that is expected to have this column, if one is given. */
   public static TableRows openWith(DatasetFile file, Path folder, @Nullable String column)
       throws IOException {
     List<String> names = column == null ? List.of() : List.of(column);
@@ -75,14 +74,10 @@ public final class TableRows implements Closeable {
   }
 
   private static TableRows open(
-      DatasetFile file, Path folder, LayoutSource source, SkippedRows skipped) throws IOException {
+      DatasetFile file, Path folder, IOFunction<TableText, TableLayout> source, SkippedRows skipped)
+      throws IOException {
     ProfiledTable table = ProfiledTable.openForPrediction(file, folder, source, skipped);
-    try {
-      return new TableRows(table, table.rows((line, cells) -> {}));
-    } catch (IOException e) {
-      table.close();
-      throw e;
-    }
+    return CloseOnFailure.get(table, () -> new TableRows(table, table.rows().open()));
   }
 
   /** The names of the columns; without a header their numbers, counted from 1. */
@@ -140,7 +135,7 @@ public final class TableRows implements Closeable {
   @Nullable ToDoubleFunction<String> numbers(int index) {
     TableColumn column = new ListingColumns(table.layout(), table.profiles()).column(index);
     return column.use() == ColumnUse.NUMBER
-        ? numberParser(ListingColumns.asNumberLabel(column)).orElseThrow()::parse
+        ? numberParser(column.asNumberLabel()).orElseThrow()::parse
         : null;
   }
 
@@ -187,10 +182,6 @@ public final class TableRows implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try {
-      rows.close();
-    } finally {
-      table.close();
-    }
+    IOUtils.close(rows, table);
   }
 }

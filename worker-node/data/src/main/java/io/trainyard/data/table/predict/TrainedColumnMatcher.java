@@ -10,8 +10,8 @@ import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.TextLikeness;
 import io.trainyard.data.table.cell.WordIndex;
-import io.trainyard.data.table.cell.Wording;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.TextDetection;
 import io.trainyard.data.table.file.DataRows;
@@ -20,6 +20,7 @@ import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.SkippedRows;
 import io.trainyard.data.table.file.TableLayout;
 import io.trainyard.data.table.file.TableText;
+import io.trainyard.data.table.file.TotalsRowDetection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,7 +112,7 @@ final class TrainedColumnMatcher {
         preparation.inputs().stream()
             .filter(CategoryInput.class::isInstance)
             .flatMap(input -> ((CategoryInput) input).values().stream())
-            .anyMatch(DataRows::isTotal);
+            .anyMatch(TotalsRowDetection::isTotal);
     return known ? SkippedRows.NOTES : SkippedRows.TOTALS;
   }
 
@@ -123,12 +124,8 @@ final class TrainedColumnMatcher {
     }
     try (DataRows rows = DataRows.open(text, layout, (line, cells) -> {}, SkippedRows.NOTES)) {
       Row first = new Row();
-      return rows.read(first) ? found + countValues(cells(first, layout.width())) : found;
+      return rows.read(first) ? found + countValues(first.texts(layout.width())) : found;
     }
-  }
-
-  private static List<String> cells(Row row, int width) {
-    return IntStream.range(0, width).mapToObj(column -> row.cell(column).toString()).toList();
   }
 
   /** Whether the first row has more names of columns than values of the inputs. */
@@ -162,7 +159,8 @@ final class TrainedColumnMatcher {
   /** A single word alone in its line is a text, unless it is a usual name of such a column. */
   private static int voteForText(String cell, int width) {
     boolean text =
-        Wording.of(cell) != Wording.NAME || (width == 1 && !TextDetection.isTextName(cell));
+        TextLikeness.of(cell) != TextLikeness.NAME
+            || (width == 1 && !TextDetection.isTextName(cell));
     return text ? 1 : 0;
   }
 

@@ -7,17 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.converter.ConverterProgram;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.internal.converter.InstallCommand;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.PictureArchiveBuilder;
-import io.trainyard.data.picture.PictureDatasetReader;
-import io.trainyard.data.picture.PictureOptions;
+import io.trainyard.data.picture.PictureArchiveReader;
 import io.trainyard.data.picture.file.PictureDecoder.Header;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.awt.Color;
@@ -124,13 +124,15 @@ class HeifPicturesTest {
     DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip.zip()), "a.zip");
 
     try (ParsedDataset dataset =
-        PictureDatasetReader.read(
-            file,
-            Optional.empty(),
-            PictureOptions.UNCHANGED,
-            folder,
-            new StagingLimits(1 << 28, () -> {}),
-            HoldOut.NONE)) {
+        new PictureArchiveReader()
+            .read(
+                new Upload(
+                    Upload.SentAs.ARCHIVE,
+                    file,
+                    Optional.empty(),
+                    UploadOptions.NONE,
+                    folder,
+                    new StagingLimits(1 << 28, () -> {})))) {
       assertThat(dataset.items()).isEqualTo(8);
       assertThat(dataset.training().itemShape().dimensions()).containsExactly(27, 45, 3);
       assertThat(dataset.firstFaults().stream().map(fault -> fault.words()))

@@ -93,7 +93,7 @@ class ParquetWritersIT {
 
   private List<Map<String, String>> rows(Path file) throws IOException {
     List<Map<String, String>> rows = new ArrayList<>();
-    try (TableRows table = TableRows.open(new DatasetFile(file, "a"), folder)) {
+    try (TableRows table = TableRows.openWith(new DatasetFile(file, "a"), folder, null)) {
       for (Optional<Map<String, String>> row = table.next(); row.isPresent(); row = table.next()) {
         rows.add(row.get());
       }

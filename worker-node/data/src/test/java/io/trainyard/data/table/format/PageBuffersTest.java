@@ -19,7 +19,7 @@ class PageBuffersTest {
   void keepsLargePagesOffTheHeapAndRefusesTooManyBeforeUnpackingThem() throws IOException {
     byte[] page = new byte[17_000_001];
     new Random(1).nextBytes(page);
-    PageBuffers buffers = new PageBuffers("a", folder, new ConversionLimits(20 << 20, 1, 1, 1));
+    PageBuffers buffers = new PageBuffers("a", folder, 20 << 20);
 
     for (int i = 0; i < 2; i++) {
       ByteBuffer read = buffers.read(new ByteArrayInputStream(page), page.length);

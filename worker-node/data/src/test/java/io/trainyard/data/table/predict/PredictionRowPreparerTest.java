@@ -193,7 +193,8 @@ public class PredictionRowPreparerTest {
     }
     Collections.swap(lines, 3, 20);
     try (ParsedDataset table = tables.read(TABLE);
-        TableRows rows = TableRows.open(tables.file("new.csv", String.join("\n", lines)), folder)) {
+        TableRows rows =
+            TableRows.openWith(tables.file("new.csv", String.join("\n", lines)), folder, null)) {
       PredictionRowPreparer preparer = rows.preparer(preparation(table));
 
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
@@ -226,7 +227,8 @@ public class PredictionRowPreparerTest {
   void answersForEveryRowOrRefusesTheFile() throws IOException {
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows =
-            TableRows.open(tables.file("new.csv", "size,colour,day\n1.5,,\n,,\n,red,"), folder)) {
+            TableRows.openWith(
+                tables.file("new.csv", "size,colour,day\n1.5,,\n,,\n,red,"), folder, null)) {
       PredictionRowPreparer preparer = rows.preparer(preparation(table));
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .hasSize(table.features().size());
@@ -235,9 +237,12 @@ public class PredictionRowPreparerTest {
       assertThat(preparer.notes()).containsExactly("There is no column wild; 0 is used instead.");
     }
     assertThatThrownBy(
-            () -> TableRows.open(tables.file("new.csv", "size,day\n1,2\n1,2,3\n1,2\n"), folder))
+            () ->
+                TableRows.openWith(
+                    tables.file("new.csv", "size,day\n1,2\n1,2,3\n1,2\n"), folder, null))
         .hasMessage("new.csv line 3 has 3 cells instead of 2.");
-    try (TableRows single = TableRows.open(tables.file("one.csv", "size\n1.5\n2.5\n"), folder)) {
+    try (TableRows single =
+        TableRows.openWith(tables.file("one.csv", "size\n1.5\n2.5\n"), folder, null)) {
       assertThat(single.next().orElseThrow()).containsExactly(Map.entry("size", "1.5"));
     }
   }
@@ -251,7 +256,7 @@ public class PredictionRowPreparerTest {
             .map(line -> line.replaceAll(",\\w+$", ""))
             .collect(Collectors.joining("\n"));
     try (ParsedDataset table = tables.read(TABLE);
-        TableRows rows = TableRows.open(tables.file("new.csv", withoutClass), folder)) {
+        TableRows rows = TableRows.openWith(tables.file("new.csv", withoutClass), folder, null)) {
       PredictionRowPreparer preparer = rows.preparer(preparation(table));
 
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())

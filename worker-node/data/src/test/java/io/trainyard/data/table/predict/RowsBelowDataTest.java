@@ -99,7 +99,7 @@ class RowsBelowDataTest {
         ;5;
         Frida;;
         """;
-    try (TableRows rows = TableRows.open(tables.file("new.csv", table), folder)) {
+    try (TableRows rows = TableRows.openWith(tables.file("new.csv", table), folder, null)) {
       assertThat(all(rows))
           .extracting(row -> row.get("name"))
           .containsExactly(
@@ -110,7 +110,7 @@ class RowsBelowDataTest {
   @Test
   void manyRowsThatLookLikeNotesAreAnsweredToTheLast() throws IOException {
     String table = "name;size;length\nAnna;1;2\n" + "Smith: Bob;;\n".repeat(120);
-    try (TableRows rows = TableRows.open(tables.file("new.csv", table), folder)) {
+    try (TableRows rows = TableRows.openWith(tables.file("new.csv", table), folder, null)) {
       assertThat(all(rows)).hasSize(121);
     }
   }

@@ -90,7 +90,7 @@ class TableRowsTest {
   }
 
   private TableRows open(String text) throws IOException {
-    return TableRows.open(tables.file("rows" + text.hashCode() + ".csv", text), folder);
+    return TableRows.openWith(tables.file("rows" + text.hashCode() + ".csv", text), folder, null);
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.InventedExamples;
@@ -194,8 +193,7 @@ class VariedColumnsTest {
     UploadOptions none = UploadOptions.of(Map.of());
 
     try (ParsedDataset table =
-        TableFiles.read(
-            tables.file("t.csv", text), Optional.empty(), none, folder, limits, HoldOut.of(none))) {
+        TableFiles.read(tables.file("t.csv", text), Optional.empty(), none, folder, limits)) {
       assertThat(category(table).parts()).hasSize(EXTRAS.size());
     }
   }

@@ -5,8 +5,8 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.RowPreparer;
 import io.trainyard.data.table.cell.EpochTime;
-import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -84,13 +84,13 @@ public final class ColumnInputs {
 
   /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
   private String withDatesInSeconds(String values) {
-    if (numbers.stream().noneMatch(PredictionRowPreparer::isDate)) {
+    if (numbers.stream().noneMatch(column -> column.syntax().isDate())) {
       return values;
     }
     String limits =
         graph.doubles(
             numbers.stream()
-                .map(PredictionRowPreparer::isDate)
+                .map(column -> column.syntax().isDate())
                 .mapToDouble(date -> date ? EpochTime.MAX_SECONDS : Double.POSITIVE_INFINITY)
                 .toArray());
     String ratio = graph.doubles(EpochTime.UNIT_RATIO);
@@ -114,8 +114,7 @@ public final class ColumnInputs {
     String scaled = graph.cast(graph.apply("Div", centred, deviations), TensorType.FLOAT);
     // False for NaN, too.
     String usable =
-        graph.apply(
-            "Less", graph.apply("Abs", scaled), graph.number(PredictionRowPreparer.FARTHEST));
+        graph.apply("Less", graph.apply("Abs", scaled), graph.number(RowPreparer.FARTHEST));
     String own = graph.apply("Where", usable, scaled, standardisedFills());
     DerivedNumbers further = new DerivedNumbers(graph, numbers, values, usable);
     return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();

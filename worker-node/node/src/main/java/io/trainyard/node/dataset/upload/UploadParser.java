@@ -10,7 +10,6 @@ import io.trainyard.data.DataKinds;
 import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
-import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -71,7 +70,7 @@ public final class UploadParser {
 
   private ParsedDataset read(Content content, UploadOptions options, Path folder)
       throws IOException {
-    StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
+    StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     if (content instanceof Content.Idx idx) {
       String group = LabelChoice.of(options).group();
       if (group != null && !group.equals(UploadOptions.NO_GROUP)) {

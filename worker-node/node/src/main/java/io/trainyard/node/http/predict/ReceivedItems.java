@@ -1,6 +1,6 @@
 package io.trainyard.node.http.predict;
 
-import io.trainyard.data.table.file.TableLimits;
+import io.trainyard.data.table.format.TableLimits;
 import io.trainyard.node.http.upload.BodyFileWriter;
 import io.trainyard.node.service.UploadedFile;
 import io.vertx.core.Future;

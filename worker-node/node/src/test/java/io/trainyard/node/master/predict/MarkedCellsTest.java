@@ -10,8 +10,8 @@ import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.ProfiledTable;
@@ -87,11 +87,13 @@ class MarkedCellsTest {
         ParsedDataset read =
             TableDatasetReader.read(
                 opened,
-                Optional.empty(),
-                UploadOptions.of(Map.of("label", "price")),
-                folder,
-                new StagingLimits(1 << 30, () -> {}),
-                HoldOut.NONE)) {
+                new Upload(
+                    Upload.SentAs.TABLE,
+                    new DatasetFile(file, "t.csv"),
+                    Optional.empty(),
+                    UploadOptions.of(Map.of("label", "price")),
+                    folder,
+                    new StagingLimits(1 << 30, () -> {})))) {
       TablePreparation table = (TablePreparation) Objects.requireNonNull(read.preparation());
       assertThat(Json.text(table)).contains("MARKtext");
 

@@ -1,0 +1,185 @@
+package io.trainyard.data.folder;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.table.predict.TableRows;
+import io.trainyard.data.tags.TagSurvey;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A table beside files: its columns, and which of them names the files. Not thread-safe. */
+final class FileListing {
+  private final ArchivePath path;
+  private final TableRows rows;
+  private final FileKind kind;
+  private final List<TagSurvey> columns;
+  private final Map<Naming, Set<String>> found = new LinkedHashMap<>();
+  private final @Nullable Naming naming;
+  private long size;
+
+  /** With an ending, a name is no mere number that happens to be that of a file. */
+  private record Naming(int column, NameForm form, boolean withEnding) {}
+
+  /** Reads the table once. */
+  FileListing(
+      ArchivePath path,
+      TableRows rows,
+      FileKind kind,
+      FileNames files,
+      @Nullable String tagSeparator)
+      throws IOException {
+    this.path = path;
+    this.rows = rows;
+    this.kind = kind;
+    this.columns =
+        rows.columns().stream()
+            .map(name -> new TagSurvey(name, new LinkedHashSet<>(), tagSeparator))
+            .toList();
+    rows.forEach(row -> add(row, files));
+    int most = found.values().stream().mapToInt(Set::size).max().orElse(0);
+    this.naming =
+        found.keySet().stream()
+            .filter(one -> Shares.isMost(matches(one), most))
+            .min(
+                Comparator.comparing((Naming one) -> !one.withEnding())
+                    .thenComparing(Naming::form)
+                    .thenComparing(one -> -matches(one)))
+            .orElse(null);
+    found.clear();
+  }
+
+  private int matches(Naming one) {
+    return found.getOrDefault(one, Set.of()).size();
+  }
+
+  private void add(List<String> row, FileNames files) {
+    size++;
+    for (int column = 0; column < row.size(); column++) {
+      String cell = row.get(column).strip();
+      if (columns.get(column).cells().size() <= ClassNumbering.MAX_CLASSES) {
+        columns.get(column).cells().add(cell);
+      }
+      for (NameForm form :
+          NameForm.mayHavePath(cell) ? List.of(NameForm.values()) : List.of(NameForm.AS_WRITTEN)) {
+        String name = form.ofCell(cell, kind);
+        if (files.find(name).isPresent()) {
+          found
+              .computeIfAbsent(
+                  new Naming(column, form, !cell.endsWith(name)), one -> new HashSet<>())
+              .add(name);
+        }
+      }
+    }
+  }
+
+  boolean listsFiles() {
+    return naming != null;
+  }
+
+  ArchivePath path() {
+    return path;
+  }
+
+  TableRows rows() {
+    return rows;
+  }
+
+  long size() {
+    return size;
+  }
+
+  /** That of a table such as test.csv, or test/labels.csv. */
+  Optional<Split> split() {
+    return splitOf(path);
+  }
+
+  static Optional<Split> splitOf(ArchivePath table) {
+    List<String> folders = table.folders();
+    // CIFAR-10 has trainLabels.csv.
+    return SplitName.of(table.file().replaceAll("(?<=[a-z])(?=[A-Z])", "_"))
+        .or(
+            () ->
+                folders.isEmpty()
+                    ? Optional.empty()
+                    : SplitName.of(folders.get(folders.size() - 1)));
+  }
+
+  /** All but that of the names. */
+  List<TagSurvey> columns() {
+    return columns.stream()
+        .filter(one -> naming == null || !one.equals(columns.get(naming.column())))
+        .toList();
+  }
+
+  /** Its position; -1 if the table lacks it. */
+  int find(String column) {
+    return IntStream.range(0, columns.size())
+        .filter(at -> columns.get(at).column().equalsIgnoreCase(column.strip()))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /** The cell that names the file of a row. */
+  String written(List<String> row) {
+    return row.get(Objects.requireNonNull(naming).column());
+  }
+
+  /** One of the {@link #namesOf} the file of a row. */
+  String nameIn(List<String> row) {
+    return Objects.requireNonNull(naming).form().ofCell(written(row), kind);
+  }
+
+  /** For a file that the table lacks. */
+  List<String> rowOf(ArchivePath file) {
+    int named = Objects.requireNonNull(naming).column();
+    return IntStream.range(0, columns.size())
+        .mapToObj(at -> at == named ? file.whole() : "")
+        .toList();
+  }
+
+  List<String> namesOf(ArchivePath file) {
+    return Objects.requireNonNull(naming).form().ofFile(file, kind);
+  }
+
+  /** For a table that lists none of the files, with a cell that seems meant to. */
+  Optional<CodedReason> mismatch(FileNames files, boolean wanted) {
+    Comparator<TagSurvey> likely =
+        Comparator.comparing((TagSurvey one) -> hasEnding(first(one)))
+            .thenComparing(one -> one.cells().size());
+    return columns.stream()
+        .max(likely)
+        .filter(one -> naming == null && (wanted || hasEnding(first(one))))
+        .map(
+            one ->
+                CodedReason.of(
+                    ReasonCode.NAMES_UNMATCHED,
+                    path.toString(),
+                    Words.printable(one.column()),
+                    Words.printable(first(one)),
+                    files.example()));
+  }
+
+  private boolean hasEnding(String cell) {
+    return !kind.stem(cell).equals(cell);
+  }
+
+  private static String first(TagSurvey column) {
+    return column.cells().stream().findFirst().orElse("");
+  }
+}

@@ -1,0 +1,100 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ReadingOptions;
+import io.trainyard.contract.dataset.ReadingOptions.Combine;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The series that a reading makes of rows, for a dataset and for a prediction alike.
+ *
+ * @param series some may have no value
+ * @param reading with the period that was left out of these
+ * @param begun the time of the first period, if that was left out
+ */
+record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable String begun) {
+
+  /** {@code withPast} puts the history of a model in front of a series. */
+  static ResampledSeries of(
+      SeriesGrid grid, SeriesReading reading, int horizon, UnaryOperator<Series> withPast) {
+    TimeStep step = grid.step();
+    DoubleSummaryStatistics times = grid.rows().valueTimes().summaryStatistics();
+    PartialPeriods partial = new PartialPeriods(step, reading);
+    boolean begun = times.getCount() > 0 && partial.lacksRows(times.getMin(), -1);
+    long start = begun ? step.indexOf(times.getMin()) + 1 : grid.start();
+    List<Series> all =
+        grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
+            .map(one -> withPast.apply(one.from(start)))
+            .toList();
+    boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
+    long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
+    List<Series> whole =
+        all.stream().map(one -> one.end() > end ? one.withZeros(time -> false, end) : one).toList();
+    return new ResampledSeries(
+        completed(whole, step, reading, horizon, start),
+        reading.withUnfinished(unfinished ? step.text(end) : null),
+        begun ? step.text(start - 1) : null);
+  }
+
+  private static List<Series> completed(
+      List<Series> all, TimeStep step, SeriesReading reading, int horizon, long start) {
+    List<Series> valued = all.stream().filter(Series::hasValue).toList();
+    if (valued.isEmpty()) {
+      return all;
+    }
+    EndedSeries ends = EndedSeries.of(valued, step, reading, horizon);
+    Function<Series, LongPredicate> zeros =
+        one ->
+            ClosedTimes.of(one, step, reading.closed())
+                .negate()
+                .and(time -> ends.zeros() && time >= start);
+    return all.stream()
+        .map(one -> one.hasValue() ? one.withZeros(zeros.apply(one), ends.endOf(one)) : one)
+        .toList();
+  }
+
+  /** What was guessed or left out, with the option that decides otherwise. */
+  List<DataWarning> warnings(SeriesGrid grid, String label) {
+    List<DataWarning> all = new ArrayList<>();
+    ReadingOptions asked = reading.asked();
+    if (reading.unfinished() != null) {
+      all.add(
+          DataWarning.of(
+              ImportNote.FORECAST_UNFINISHED, Map.of("keepPartial", "true"), reading.unfinished()));
+    }
+    if (begun != null) {
+      all.add(DataWarning.of(ImportNote.FORECAST_BEGUN, Map.of("keepPartial", "true"), begun));
+    }
+    if (asked.combine() == null && reading.gathered() && !reading.combine().addsUp()) {
+      all.add(DataWarning.of(ImportNote.FORECAST_LEVEL, Map.of("combine", "sum"), label));
+    }
+    long gaps =
+        series.stream()
+            .mapToLong(one -> one.gaps(ClosedTimes.of(one, grid.step(), reading.closed())))
+            .sum();
+    if (asked.missing() == null && reading.missing() == Missing.UNKNOWN && gaps > 0) {
+      all.add(
+          DataWarning.of(
+              ImportNote.FORECAST_UNKNOWN,
+              Map.of("missing", "zero"),
+              gaps,
+              series.stream().mapToLong(Series::length).sum()));
+    } else if (asked.missing() == null
+        && reading.missing() == Missing.ZERO
+        && !reading.gathered()) {
+      all.add(DataWarning.of(ImportNote.FORECAST_ZEROS, Map.of("missing", "unknown"), label));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,22 @@
+package io.trainyard.data.staging;
+
+import java.io.Closeable;
+import java.io.IOException;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.IOSupplier;
+
+/**
+ * For a resource that the result takes over, so that try-with-resources would close it too soon.
+ */
+public final class CloseOnFailure {
+  private CloseOnFailure() {}
+
+  public static <T> T get(Closeable resource, IOSupplier<T> result) throws IOException {
+    try {
+      return result.get();
+    } catch (IOException | RuntimeException e) {
+      IOUtils.closeQuietly(resource, e::addSuppressed);
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.trainyard.data.table.format;
+
+import io.trainyard.data.archive.Unpacker;
+import io.trainyard.data.staging.DatasetErrors;
+import java.util.Locale;
+
+/** What a table file may have at most. */
+public final class TableLimits {
+  /** Size of the text of a table that is compressed or a spreadsheet. Plain text may be larger. */
+  public static final long MAX_UNPACKED_BYTES = Unpacker.MAX_BYTES;
+
+  public static final int MAX_COLUMNS = 50_000;
+
+  /** A longer cell means a missing quote or another file format. */
+  public static final int MAX_CELL_LENGTH = 1_000_000;
+
+  /** Characters in all cells of a row. */
+  public static final int MAX_ROW_LENGTH = 10_000_000;
+
+  private TableLimits() {}
+
+  /** Throws INVALID_DATASET if a cell has too many characters. */
+  static void checkCell(String name, int length) {
+    check(name, length, MAX_CELL_LENGTH, "a cell above the limit of %,d characters");
+  }
+
+  static void checkRow(String name, long length) {
+    check(name, length, MAX_ROW_LENGTH, "a row above the limit of %,d characters");
+  }
+
+  static void checkColumns(String name, int columns) {
+    check(name, columns, MAX_COLUMNS, "more than the limit of %,d columns");
+  }
+
+  private static void check(String name, long value, int limit, String words) {
+    if (value > limit) {
+      throw DatasetErrors.invalidFile(
+          name + " has " + String.format(Locale.ROOT, words, limit) + ".");
+    }
+  }
+
+  /** For an unpacked part, and for the text that is made from it. */
+  static void checkBytes(String name, long bytes) {
+    if (bytes > MAX_UNPACKED_BYTES) {
+      throw tooLarge(name, MAX_UNPACKED_BYTES);
+    }
+  }
+
+  static RuntimeException tooLarge(String name, long maxBytes) {
+    return DatasetErrors.invalidFile(
+        "%s unpacks to more than the limit of %d MB. Save the table as CSV."
+            .formatted(name, maxBytes >> 20));
+  }
+}
