@@ -368,7 +368,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Packages with a Java of their own, and what they are made of: docs/operate/install.md. -->
+      <!-- Packages with a Java of their own, and what they are made of: installer/README.md. -->
       <id>installer</id>
       <modules>
         <module>installer</module>
@@ -383,7 +383,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Lists the libraries of each module for scanners: docs/contribute/development.md. -->
+      <!-- Lists the libraries of each module for scanners: docs/contribute/data-formats.md. -->
       <id>bom</id>
       <build>
         <plugins>
@@ -395,7 +395,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Compares all libraries with the National Vulnerability Database: docs/contribute/development.md. -->
+      <!-- Compares all libraries with the National Vulnerability Database: docs/contribute/data-formats.md. -->
       <id>vulnerabilities</id>
       <build>
         <plugins>

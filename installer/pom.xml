@@ -11,7 +11,7 @@
 
   <artifactId>installer</artifactId>
   <name>Trainyard :: installer</name>
-  <description>Installation packages that include Java. Built only with -Pinstaller, see docs/operate/install.md.</description>
+  <description>Installation packages that include Java. Built only with -Pinstaller, see installer/README.md.</description>
 
   <properties>
     <!-- The JDK of the package. With -Pwindows on Linux: one for Windows, see try-windows.sh. -->

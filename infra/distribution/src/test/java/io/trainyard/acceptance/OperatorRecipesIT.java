@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Does what docs/operate/operations.md tells an operator to do, with its own words. */
+/** Does what docs/operate/backup.md tells an operator to do, with its own words. */
 @OwnCluster
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperatorRecipesIT {
-  private static final Path PAGE = Path.of("../../docs/operate/operations.md");
+  private static final Path PAGE = Path.of("../../docs/operate/backup.md");
   private static final Map<String, String> PORTS = Map.of("TRAINYARD_PORTS", "any");
   private static final String DATASET = "synthetic-digits";
 

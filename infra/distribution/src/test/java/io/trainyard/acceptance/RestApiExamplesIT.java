@@ -36,10 +36,9 @@ class RestApiExamplesIT {
         "skipped: set TRAINYARD_MNIST_DIR to a folder with the four MNIST files");
     List<MatchResult> examples = BLOCK.matcher(Files.readString(PAGE)).results().toList();
     assertThat(examples).hasSizeGreaterThan(5);
-    return examples.stream()
-        .map(
-            example ->
-                DynamicTest.dynamicTest(example.group(1).strip(), () -> run(example.group(1))));
+    String functions = examples.get(0).group(1);
+    return examples.stream().skip(1).map(example -> example.group(1))
+        .map(example -> DynamicTest.dynamicTest(example.strip(), () -> run(functions + example)));
   }
 
   private static void run(String script) throws IOException {

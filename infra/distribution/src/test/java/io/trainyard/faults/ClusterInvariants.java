@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks the invariants I1 to I8 of docs/operate/reliability.md after a fault when all runs have
+ * Checks the invariants I1 to I8 of docs/contribute/fault-tests.md after a fault when all runs have
  * ended.
  */
 final class ClusterInvariants {

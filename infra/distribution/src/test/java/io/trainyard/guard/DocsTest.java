@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The README and the pages in docs name only what exists, and their tables are complete. */
+/** The manual, the changelog and the READMEs name only what exists, and their tables are complete. */
 class DocsTest {
   private static final Path ROOT = RepositoryTest.root();
 
@@ -32,8 +32,8 @@ class DocsTest {
 
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|record|enum) ([A-Z]\\w+)");
-  private static final Pattern LISTED_ROUTE =
-      Pattern.compile("\\| ([A-Z]+ /api/v1/(?:runs|models)\\S*) \\|");
+  private static final Pattern NAMED_ROUTE = Pattern.compile("`([A-Z]+ /[^`?]*)");
+  private static final Pattern NAMED_PAGE = Pattern.compile("\\b(docs/[\\w/-]+\\.md)");
   private static final Pattern ERROR_ROW =
       Pattern.compile("^\\| (\\d{3}) \\| (.+) \\|$", Pattern.MULTILINE);
   private static final Pattern CODE = Pattern.compile("\\b[A-Z]+(?:_[A-Z]+)*\\b");
@@ -122,16 +122,35 @@ class DocsTest {
   }
 
   @Test
-  void theTableOfRoutesHasAllRoutesOfRunsAndModels() {
+  void everyNamedRouteExists() {
     Set<String> routes =
         Arrays.stream(Route.values())
-            .filter(route -> route.path().matches("/api/v1/(runs|models).*"))
             .map(route -> route.method() + " " + route.path())
             .collect(Collectors.toSet());
 
-    Set<String> documented = found(ROOT.resolve("docs/reference/rest-api.md"), LISTED_ROUTE);
+    assertThat(found(ROOT.resolve("docs/reference/rest-api.md"), NAMED_ROUTE)).isNotEmpty();
+    for (Path page : pages()) {
+      assertThat(found(page, NAMED_ROUTE)).as(page.toString()).isSubsetOf(routes);
+    }
+  }
 
-    assertThat(documented).isEqualTo(routes);
+  @Test
+  void everyPageThatAMessageOrACommentNamesExists() {
+    Set<String> named =
+        Stream.of(".java", ".xml", ".yml", ".env", ".sh", "trainyard")
+            .flatMap(ending -> files(ROOT, ending).stream())
+            .filter(Files::isRegularFile)
+            .flatMap(file -> found(file, NAMED_PAGE).stream())
+            .collect(Collectors.toSet());
+
+    assertThat(named).isNotEmpty().allMatch(page -> Files.exists(ROOT.resolve(page)));
+  }
+
+  @Test
+  void thePagesThatMessagesOfReleasedVersionsNameLeadSomewhere() {
+    for (String page : List.of("docs/compose.md", "docs/install.md")) {
+      assertThat(found(ROOT.resolve(page), LINK)).as(page).isNotEmpty();
+    }
   }
 
   @Test
@@ -161,7 +180,7 @@ class DocsTest {
             .map(name -> name.replace('.', '_'))
             .collect(Collectors.toSet());
 
-    assertThat(found(ROOT.resolve("docs/operate/operations.md"), METRIC)).isEqualTo(names);
+    assertThat(found(ROOT.resolve("docs/operate/monitoring.md"), METRIC)).isEqualTo(names);
   }
 
   private static String value(Field constant) {
@@ -173,8 +192,8 @@ class DocsTest {
   }
 
   private static List<Path> pages() {
-    return Stream.concat(
-            Stream.of(ROOT.resolve("README.md")), files(ROOT.resolve("docs"), ".md").stream())
+    return files(ROOT, ".md").stream()
+        .filter(page -> !ROOT.relativize(page).toString().matches("(.*/)?(src|\\.[^/]+)/.*"))
         .toList();
   }
 

@@ -34,7 +34,7 @@ class VersionTest {
     assertThat(read("worker-node/client-python/pyproject.toml"))
         .contains("version = \"" + version + "\"");
     assertThat(read("infra/kubernetes/nodes/kustomization.yml")).contains("newTag: " + version);
-    assertThat(read("docs/operate/scale-out.md")).contains("trainyard/node:" + version);
+    assertThat(read("infra/kubernetes/README.md")).contains("trainyard/node:" + version);
     assertThat(read("CHANGELOG.md")).contains("## Unreleased (" + version + ")");
   }
 

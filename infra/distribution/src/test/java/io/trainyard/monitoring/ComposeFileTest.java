@@ -108,7 +108,7 @@ class ComposeFileTest {
 
   @Test
   void documentedSettingsReachTheNodes() {
-    String page = InfraFiles.text(InfraFiles.ROOT.resolve("docs/operate/operations.md"));
+    String page = InfraFiles.text(InfraFiles.ROOT.resolve("docs/reference/settings.md"));
     List<String> settings =
         Pattern.compile("^\\| `(TRAINYARD_\\w+)` \\|", Pattern.MULTILINE)
             .matcher(page)

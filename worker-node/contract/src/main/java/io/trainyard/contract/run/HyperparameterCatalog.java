@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * All hyperparameters, in the order in which users see them. The texts are in {@code
- * hyperparameters.properties}; docs/contribute/development.md explains how to add one.
+ * hyperparameters.properties}; docs/contribute/extending.md explains how to add one.
  */
 public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Long> EPOCHS =
