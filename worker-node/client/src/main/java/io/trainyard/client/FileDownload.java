@@ -25,27 +25,15 @@ import java.util.UUID;
  * Downloads a file. The data first goes to a temporary file in the destination's folder, which gets
  * the destination's name after the check has passed.
  */
-final class FileDownload {
+record FileDownload(Calls calls, Call call, Check check, TransferProgress progress) {
   private static final int BUFFER = 64 * 1024;
   private static final int MAX_PROBLEM_BYTES = 64 * 1024;
-
-  private final Calls calls;
-  private final Call call;
-  private final Check check;
-  private final TransferProgress progress;
 
   /** Checks a complete download before it gets its final name. */
   @FunctionalInterface
   interface Check {
     /** Throws if the file is not valid. */
     void check(Path file, String sha256) throws IOException;
-  }
-
-  FileDownload(Calls calls, Call call, Check check, TransferProgress progress) {
-    this.calls = calls;
-    this.call = call;
-    this.check = check;
-    this.progress = progress;
   }
 
   /** Saves the file and returns the headers of the answer. */

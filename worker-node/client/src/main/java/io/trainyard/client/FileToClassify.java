@@ -88,9 +88,9 @@ public record FileToClassify(Path path, Kind kind) {
                         .anyMatch(
                             file ->
                                 isZip(file)
-                                    || isSound(file)
+                                    || SoundNames.isClip(file)
                                     || FileTypeDetection.hasTableName(file.toString()))
-                    : isZip(path) || isSound(path));
+                    : isZip(path) || SoundNames.isClip(path));
   }
 
   /**
@@ -98,7 +98,7 @@ public record FileToClassify(Path path, Kind kind) {
    * So is a sound file that is given alone, whose windows then get an answer each.
    */
   public static List<FileToClassify> ofRecordings(List<Path> given) {
-    if (given.size() == 1 && Files.isReadable(given.get(0)) && isSound(given.get(0))) {
+    if (given.size() == 1 && Files.isReadable(given.get(0)) && SoundNames.isClip(given.get(0))) {
       return List.of(new FileToClassify(given.get(0), Kind.TABLE));
     }
     return given.stream()
@@ -108,10 +108,6 @@ public record FileToClassify(Path path, Kind kind) {
                     ? Stream.of(new FileToClassify(path, Kind.TABLE))
                     : of(List.of(path)).stream())
         .toList();
-  }
-
-  private static boolean isSound(Path file) {
-    return SoundNames.isClip(file);
   }
 
   private static boolean isZip(Path file) {

@@ -184,8 +184,8 @@ public final class ModelsClient {
    * @param since the earlier model; null for the nearest one of an earlier version of its dataset
    */
   public Improvement improvement(String model, @Nullable String since) {
-    Call call = Call.of(Route.MODEL_IMPROVEMENT, model).within(PREDICTION);
-    return calls.json(since == null ? call : call.query("since", since), Improvement.class);
+    Call call = Call.of(Route.MODEL_IMPROVEMENT, model).query("since", since);
+    return calls.json(call.within(PREDICTION), Improvement.class);
   }
 
   /** The training pictures that are most like a picture. */

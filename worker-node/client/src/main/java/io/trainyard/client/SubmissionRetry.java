@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
  * Sends a submission again until its outcome is known. The idempotency key prevents a second run.
  * Gives up after waiting about 8 s in total between the attempts.
  */
-final class SubmissionRetry {
+record SubmissionRetry(Calls calls, Timer timer) {
   private static final List<Duration> RETRY_DELAYS =
       List.of(
           Duration.ofMillis(250),
@@ -27,14 +27,6 @@ final class SubmissionRetry {
           Duration.ofSeconds(1),
           Duration.ofSeconds(2),
           Duration.ofSeconds(4));
-
-  private final Calls calls;
-  private final Timer timer;
-
-  SubmissionRetry(Calls calls, Timer timer) {
-    this.calls = calls;
-    this.timer = timer;
-  }
 
   SubmitAnswer send(ModelType model, TaskRequest request, String key) {
     return send(model.name().toLowerCase(Locale.ROOT), request, key);

@@ -1,13 +1,11 @@
 package io.trainyard.client;
 
 import io.trainyard.client.FileToClassify.Kind;
-import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,18 +46,13 @@ public record TextFiles(TablePreparation model) {
   }
 
   private static List<Path> textsIn(Path folder) {
-    try {
-      List<Path> texts = Multipart.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
-      boolean onlyNotes =
-          texts.stream()
-              .allMatch(
-                  file ->
-                      String.valueOf(file.getFileName()).matches("(?i)(readme|licen[cs]e|_).*"));
-      return onlyNotes && FileToClassify.isFolderOfParts(folder) ? List.of() : texts;
-    } catch (UncheckedIOException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, "The folder \"" + folder + "\" cannot be read.", e);
-    }
+    List<Path> texts =
+        FileToClassify.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
+    boolean onlyNotes =
+        texts.stream()
+            .allMatch(
+                file -> String.valueOf(file.getFileName()).matches("(?i)(readme|licen[cs]e|_).*"));
+    return onlyNotes && FileToClassify.isFolderOfParts(folder) ? List.of() : texts;
   }
 
   /** Whether the first line names the column of texts, or has tabs as the training table had. */

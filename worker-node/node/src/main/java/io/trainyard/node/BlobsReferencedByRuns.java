@@ -15,18 +15,10 @@ import java.util.function.Supplier;
  * Finds the ids of all blobs that runs reference. Waits until this node has replayed the journal to
  * its end: an older state may lack a new checkpoint, and the garbage collection would delete it.
  * Blocks for a limited time. Thread-safe.
+ *
+ * @param timeout for the brokers' answer and the replay together
  */
-final class BlobsReferencedByRuns implements Supplier<Set<String>> {
-  private final Journal journal;
-  private final Duration timeout;
-
-  /**
-   * @param timeout for the brokers' answer and the replay together
-   */
-  BlobsReferencedByRuns(Journal journal, Duration timeout) {
-    this.journal = journal;
-    this.timeout = timeout;
-  }
+record BlobsReferencedByRuns(Journal journal, Duration timeout) implements Supplier<Set<String>> {
 
   /** Throws UPGRADE_NEEDED or KAFKA_UNAVAILABLE if the run registry may be out of date. */
   @Override

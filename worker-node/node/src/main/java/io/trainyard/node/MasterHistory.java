@@ -21,29 +21,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The run history without the metrics that do not count. Blocking; thread-safe. */
-final class MasterHistory implements RunService.History {
-  private final RunHistory table;
-  private final SampledMetrics samples;
-  private final TelemetryArchiver archiver;
-  private final NodeInfrastructure shared;
-  private final CompleteHistories complete;
-
-  MasterHistory(
-      RunHistory table,
-      SampledMetrics samples,
-      TelemetryArchiver archiver,
-      NodeInfrastructure shared) {
-    this.table = table;
-    this.samples = samples;
-    this.archiver = archiver;
-    this.shared = shared;
-    this.complete =
-        new CompleteHistories(
-            shared.journal()::registry,
-            archiver::whenAllStored,
-            shared.stores()::isDegraded,
-            shared.clock());
-  }
+record MasterHistory(
+    RunHistory table,
+    SampledMetrics samples,
+    TelemetryArchiver archiver,
+    NodeInfrastructure shared,
+    CompleteHistories complete)
+    implements RunService.History {
 
   @Override
   public MetricSource metrics(Run run) {

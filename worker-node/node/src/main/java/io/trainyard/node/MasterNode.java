@@ -30,12 +30,10 @@ import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.weights.WeightsService;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.Partition;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -53,19 +51,17 @@ final class MasterNode {
   private final NodeConfig config;
   private final NodeResources nodeResources;
   private final NodeInfrastructure shared;
-  private final SystemScheduler timer = new SystemScheduler("master-timer");
-  private final ScheduledExecutorService masterThread =
-      Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("master", task));
-  private final ExecutorService ingestThreads =
-      Executors.newFixedThreadPool(2, task -> NamedThreads.daemon("ingest", task));
+  private final ScheduledExecutorService masterThread;
+  private final SystemScheduler timer;
+  private final ExecutorService ingestThreads;
 
   private MasterNode(NodeConfig config, NodeResources nodeResources) {
     this.config = config;
     this.nodeResources = nodeResources;
     this.shared = NodeInfrastructure.open(config, nodeResources);
-    nodeResources.closeLater("dispatch", masterThread::shutdownNow);
-    nodeResources.closeLater("timer", timer);
-    nodeResources.closeLater("ingests", ingestThreads::shutdownNow);
+    this.masterThread = nodeResources.scheduler("master");
+    this.timer = nodeResources.closeLater("timer", new SystemScheduler("master-timer"));
+    this.ingestThreads = nodeResources.threads("ingest", 2);
   }
 
   static void start(NodeConfig config, String version, NodeResources nodeResources) {
@@ -79,6 +75,7 @@ final class MasterNode {
     DatasetsService datasets = stores.datasets();
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
+    MasterHistory history = stores.history(archiver);
     stores.startMaintenance(datasets);
     WeightsService encoders = stores.encoders();
     DemandSignal demand =
@@ -94,7 +91,7 @@ final class MasterNode {
             new SubmissionService(shared.journal(), datasets, settings, timer),
             core.workers(),
             core.waitReasons(),
-            stores.history(archiver),
+            history,
             models);
     NodeServices services =
         new NodeServices.MasterServices(
@@ -127,7 +124,7 @@ final class MasterNode {
             encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),
-            stores.transfers(datasets, archiver, version),
+            stores.transfers(datasets, history, version),
             stores.startTokens());
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));

@@ -3,22 +3,19 @@ package io.trainyard.node;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
-import io.trainyard.contract.telemetry.LogLine;
-import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.audit.Auditor;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
-import io.trainyard.node.dataset.loading.TestChunks;
 import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.history.CompleteHistories;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
@@ -40,22 +37,17 @@ import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.node.weights.WeightsFinder;
 import io.trainyard.node.weights.WeightsService;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobGarbageCollector;
 import io.trainyard.store.blob.BlobRetention;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.DroppedCheckpoints;
 import io.trainyard.store.blob.UnreferencedBlobCounter;
 import io.trainyard.store.table.RunHistory;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -88,10 +80,7 @@ final class MasterStores {
   }
 
   private WeightsService newEncoders() {
-    ExecutorService threads =
-        Executors.newFixedThreadPool(
-            Encoder.values().length, task -> NamedThreads.daemon("weights", task));
-    nodeResources.closeLater("weights", threads::shutdownNow);
+    ExecutorService threads = nodeResources.threads("weights", Encoder.values().length);
     WeightsFinder finder =
         new WeightsFinder(
             config.weightsDir(),
@@ -113,27 +102,11 @@ final class MasterStores {
   TelemetryArchiver startTelemetryArchiver() {
     JournalRunStates states = new JournalRunStates(shared.journal());
     HistorySink sink =
-        new HistorySink() {
-          @Override
-          public CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
-            return runHistory.appendMetrics(metrics);
-          }
-
-          @Override
-          public CompletableFuture<Void> appendLogs(List<LogLine> lines) {
-            return runHistory.appendLogs(lines);
-          }
-
-          @Override
-          public void onMetricsStored(List<Metric> metrics) {
-            sampledMetrics.update(metrics);
-          }
-
-          @Override
-          public void deleteRun(String runId) {
-            runHistory.remove(runId);
-          }
-        };
+        new HistorySink(
+            runHistory::appendMetrics,
+            runHistory::appendLogs,
+            sampledMetrics::update,
+            runHistory::remove);
     TelemetryArchiver archiver =
         new TelemetryArchiver(
             shared.log(),
@@ -155,12 +128,8 @@ final class MasterStores {
 
   /** Creates the predictions, whose thread loads the maths library when the first one is made. */
   PredictionService predictions() {
-    ExecutorService mathsThread =
-        Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("predictions", task));
-    nodeResources.closeLater("predictions", mathsThread::shutdownNow);
-    ScheduledExecutorService encoderThread =
-        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("encoder", task));
-    nodeResources.closeLater("encoder", encoderThread::shutdownNow);
+    ExecutorService mathsThread = nodeResources.threads("predictions", 1);
+    ScheduledExecutorService encoderThread = nodeResources.scheduler("encoder");
     return new PredictionService(
         shared.journal()::registry,
         new StoredModelLoader(shared.blobs()::copyTo),
@@ -169,7 +138,7 @@ final class MasterStores {
             encoder -> Chronos.open(encoder, weights()),
             encoderThread),
         catalog::manifest,
-        new StoredTestData(new TestChunks(shared.cache()), shared.blobs().embeddings()),
+        new StoredTestData(shared.cache(), shared.blobs().embeddings()),
         mathsThread,
         System::nanoTime);
   }
@@ -177,9 +146,7 @@ final class MasterStores {
   /** Creates the predict tokens, and starts to follow the changes of other masters. */
   TokenService startTokens() {
     TokenService tokens = new TokenService(shared.stores().tokens(), shared.clock());
-    ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("tokens", task));
-    nodeResources.closeLater("tokens", thread::shutdownNow);
+    ScheduledExecutorService thread = nodeResources.scheduler("tokens");
     var unused =
         thread.scheduleWithFixedDelay(
             tokens::refresh, 0, TokenService.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -194,14 +161,15 @@ final class MasterStores {
   void startMaintenance(DatasetsService datasets) {
     Duration deletedRuns = Duration.ofMinutes(config.retention().deletedRunMinutes());
     BlobRetention retention = new BlobRetention(droppedCheckpoints, this::isRemoved, deletedRuns);
-    StoreMaintenance maintenance =
-        new StoreMaintenance(
+    nodeResources
+        .closeLater("store maintenance", new StoreMaintenance())
+        .start(
             shared.stores().repair(catalog),
             new BlobGarbageCollector(
                 shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
             datasets.uploads()::discardExpired,
-            shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes)));
-    nodeResources.closeLater("store maintenance", maintenance).start(deletedRuns);
+            shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes)),
+            deletedRuns);
   }
 
   private List<Supplier<Set<String>>> referencedBlobs() {
@@ -225,14 +193,8 @@ final class MasterStores {
         System::nanoTime);
   }
 
-  ClusterImportExport transfers(
-      DatasetsService datasets, TelemetryArchiver archiver, String version) {
-    return new MasterTransfers(
-        shared,
-        new MasterTransfers.History(runHistory, sampledMetrics, archiver),
-        catalog,
-        datasets,
-        version);
+  ClusterImportExport transfers(DatasetsService datasets, MasterHistory history, String version) {
+    return new MasterTransfers(shared, history, catalog, datasets, version);
   }
 
   DatasetsService datasets() {
@@ -286,31 +248,21 @@ final class MasterStores {
   }
 
   ModelService models() {
-    ModelService.Blobs files = modelBlobs();
+    StoredFiles files = shared.blobs()::copyTo;
     return new ModelService(
         shared.journal(),
         files,
+        shared.blobs()::release,
         new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of, weights()));
   }
 
-  private ModelService.Blobs modelBlobs() {
-    return new ModelService.Blobs() {
-      @Override
-      public void copyTo(String id, OutputStream out) throws IOException {
-        if (!shared.blobs().copyTo(id, out)) {
-          throw new TrainyardException(
-              ErrorCode.MODEL_NOT_FOUND, "The file of model " + id + " is missing.");
-        }
-      }
-
-      @Override
-      public void delete(String id) {
-        shared.blobs().release(id);
-      }
-    };
-  }
-
-  RunService.History history(TelemetryArchiver archiver) {
-    return new MasterHistory(runHistory, sampledMetrics, archiver, shared);
+  MasterHistory history(TelemetryArchiver archiver) {
+    CompleteHistories complete =
+        new CompleteHistories(
+            shared.journal()::registry,
+            archiver::whenAllStored,
+            shared.stores()::isDegraded,
+            shared.clock());
+    return new MasterHistory(runHistory, sampledMetrics, archiver, shared, complete);
   }
 }

@@ -13,8 +13,6 @@ import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.ImportableDataset;
-import io.trainyard.node.history.SampledMetrics;
-import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.ExportRequest;
@@ -29,7 +27,6 @@ import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.table.MetricPosition;
-import io.trainyard.store.table.RunHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -53,7 +50,7 @@ final class MasterTransfers
   /** The history is usually less than a second behind, unless Cassandra was unavailable. */
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(15);
 
-  private final History history;
+  private final MasterHistory history;
   private final BlobStore blobs;
   private final WeightsBlobs weights;
   private final DatasetCatalog catalog;
@@ -61,12 +58,9 @@ final class MasterTransfers
   private final Exporter exporter;
   private final Importer importer;
 
-  /** The table of the run history, the samples of its metrics, and what writes both. */
-  record History(RunHistory table, SampledMetrics samples, TelemetryArchiver writer) {}
-
   MasterTransfers(
       NodeInfrastructure shared,
-      History history,
+      MasterHistory history,
       DatasetCatalog catalog,
       DatasetsService datasets,
       String version) {
@@ -110,7 +104,7 @@ final class MasterTransfers
 
   @Override
   public void awaitHistory(Collection<String> runIds) {
-    CompletableFuture<Void> stored = history.writer().whenStored(runIds);
+    CompletableFuture<Void> stored = history.archiver().whenStored(runIds);
     try {
       stored.get(HISTORY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {

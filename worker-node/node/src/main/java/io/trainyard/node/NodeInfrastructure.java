@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -110,7 +109,7 @@ record NodeInfrastructure(
     NodeHealth.Identity identity =
         new NodeHealth.Identity(
             config.nodeId(),
-            config.role().name().toLowerCase(Locale.ROOT),
+            config.role().label(),
             version,
             config.kafka().clusterId().orElse(null),
             stores.mode());

@@ -1,7 +1,11 @@
 package io.trainyard.node;
 
+import io.trainyard.store.NamedThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +25,22 @@ final class NodeResources implements AutoCloseable {
   synchronized <T extends AutoCloseable> T closeLater(String name, T resource) {
     parts.push(new Part(name, resource));
     return resource;
+  }
+
+  /** Daemon threads, which are interrupted when the node closes. */
+  ExecutorService threads(String name, int count) {
+    ExecutorService threads =
+        Executors.newFixedThreadPool(count, task -> NamedThreads.daemon(name, task));
+    closeLater(name, threads::shutdownNow);
+    return threads;
+  }
+
+  /** One such thread, which can also run tasks later. */
+  ScheduledExecutorService scheduler(String name) {
+    ScheduledExecutorService thread =
+        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon(name, task));
+    closeLater(name, thread::shutdownNow);
+    return thread;
   }
 
   @Override

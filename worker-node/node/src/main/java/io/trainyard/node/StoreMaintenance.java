@@ -28,29 +28,19 @@ final class StoreMaintenance implements AutoCloseable {
   private static final Duration UPLOAD_EXPIRY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-  private final Runnable replicaRepair;
-  private final BlobGarbageCollector collector;
-  private final Runnable expireUploads;
-  private final Runnable topicRetention;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> NamedThreads.daemon("store-maintenance", task));
 
-  StoreMaintenance(
-      Runnable replicaRepair,
-      BlobGarbageCollector collector,
-      Runnable expireUploads,
-      Runnable topicRetention) {
-    this.replicaRepair = replicaRepair;
-    this.collector = collector;
-    this.expireUploads = expireUploads;
-    this.topicRetention = topicRetention;
-  }
-
   /**
    * @param deletedRunRetention a short one makes the collections more frequent
    */
-  void start(Duration deletedRunRetention) {
+  void start(
+      Runnable replicaRepair,
+      BlobGarbageCollector collector,
+      Runnable expireUploads,
+      Runnable topicRetention,
+      Duration deletedRunRetention) {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
     repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);

@@ -96,7 +96,7 @@ final class WorkerNode {
                 nodeResources),
             shared.kafkaStatus(),
             shared.liveStream(),
-            worker);
+            worker::status);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     worker.start();

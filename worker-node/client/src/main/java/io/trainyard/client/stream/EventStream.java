@@ -65,8 +65,9 @@ public final class EventStream implements AutoCloseable {
   /** Opens a stream that continues after this event. */
   public static EventStream openAfter(
       String lastEventId, Calls calls, String runId, StreamListener listener) {
-    return open(
-        calls, runId, listener, lastEventId, ReconnectTiming.DEFAULTS, Timer.ofThisMachine());
+    return new EventStream(
+            calls, runId, listener, lastEventId, ReconnectTiming.DEFAULTS, Timer.ofThisMachine())
+        .start();
   }
 
   /** Opens a stream with its own timer for detecting stalled connections. */
@@ -76,19 +77,12 @@ public final class EventStream implements AutoCloseable {
       StreamListener listener,
       ReconnectTiming timing,
       Timer stallTimer) {
-    return open(calls, runId, listener, "", timing, stallTimer);
+    return new EventStream(calls, runId, listener, "", timing, stallTimer).start();
   }
 
-  private static EventStream open(
-      Calls calls,
-      @Nullable String runId,
-      StreamListener listener,
-      String lastEventId,
-      ReconnectTiming timing,
-      Timer stallTimer) {
-    EventStream stream = new EventStream(calls, runId, listener, lastEventId, timing, stallTimer);
-    stream.thread.start();
-    return stream;
+  private EventStream start() {
+    thread.start();
+    return this;
   }
 
   /** Ends the stream. The listener may still finish handling an event. */

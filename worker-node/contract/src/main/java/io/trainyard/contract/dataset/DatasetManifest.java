@@ -125,7 +125,6 @@ public record DatasetManifest(
         groups,
         origins,
         null,
-        null,
         null);
   }
 

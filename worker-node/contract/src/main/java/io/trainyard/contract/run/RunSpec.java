@@ -85,47 +85,17 @@ public record RunSpec(
 
   /** A copy with this name. */
   public RunSpec withName(String newName) {
-    return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        newName,
-        tags,
-        workers,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags);
+    return with(newName, dataset, choice);
   }
 
   /** A copy with another name for its dataset. */
   public RunSpec withDataset(String ref) {
-    return new RunSpec(
-        model,
-        ref,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags);
+    return with(name, ref, choice);
   }
 
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
-    return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        why,
-        predict,
-        newerDataset,
-        predictsTags);
+    return with(name, dataset, why);
   }
 
   /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
@@ -141,17 +111,7 @@ public record RunSpec(
   /** A copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
     boolean ofTags = kind == LabelKind.TAGS;
-    return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        ofTags ? null : kind,
-        newerDataset,
-        ofTags ? true : null);
+    return withData(ofTags ? null : kind, newerDataset, ofTags ? true : null);
   }
 
   /** What {@link #withPredict} was given. */
@@ -161,7 +121,26 @@ public record RunSpec(
 
   /** A copy that records whether older workers would misread its dataset. */
   public RunSpec withNewerDataset(@Nullable Boolean has) {
+    return withData(predict, has, predictsTags);
+  }
+
+  private RunSpec with(@Nullable String title, String ref, @Nullable ModelChoice why) {
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, choice, predict, has, predictsTags);
+        model,
+        ref,
+        hyperparameters,
+        title,
+        tags,
+        workers,
+        why,
+        predict,
+        newerDataset,
+        predictsTags);
+  }
+
+  private RunSpec withData(
+      @Nullable LabelKind kind, @Nullable Boolean newer, @Nullable Boolean ofTags) {
+    return new RunSpec(
+        model, dataset, hyperparameters, name, tags, workers, choice, kind, newer, ofTags);
   }
 }

@@ -13,6 +13,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -32,28 +34,16 @@ public final class Auditor implements Audits {
    *
    * @param currentRegistry the master's current registry
    * @param journal is replayed from its beginning
-   * @param verifier of blobs in Cassandra
+   * @param verifier throws CorruptBlobException if the blob with an id is damaged or missing
    * @param reasons why runs are in their state, as users see it
    */
   public record AuditSources(
       Supplier<RunRegistry> currentRegistry,
       AuditJournalReader.Source journal,
-      BlobVerifier verifier,
-      StateReasons reasons,
+      Consumer<String> verifier,
+      BiFunction<Run, RunRegistry, String> reasons,
       IntSupplier underReplicatedBlobs,
       IntSupplier unreferencedBlobs) {}
-
-  /** Throws CorruptBlobException if a blob is damaged or missing. */
-  @FunctionalInterface
-  public interface BlobVerifier {
-    void verify(String blobId);
-  }
-
-  /** Why a run is in its state, as users see it. */
-  @FunctionalInterface
-  public interface StateReasons {
-    String of(Run run, RunRegistry registry);
-  }
 
   public Auditor(AuditSources sources, Clock clock, LongSupplier nanos) {
     this.sources = sources;

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Checks that every run that is neither paused nor finished has a reason for its state. */
-record RunReasonCheck(RunRegistry registry, Auditor.StateReasons reasons, Instant now) {
+record RunReasonCheck(
+    RunRegistry registry, BiFunction<Run, RunRegistry, String> reasons, Instant now) {
 
   /** Returns the runs that have been QUEUED or STARTING for too long, oldest first. */
   List<WaitingRun> check(AuditFindings findings, Duration longest) {
@@ -27,7 +29,7 @@ record RunReasonCheck(RunRegistry registry, Auditor.StateReasons reasons, Instan
 
   private void checkRun(
       Run run, AuditFindings findings, Duration longest, List<WaitingRun> waiting) {
-    String reason = reasons.of(run, registry);
+    String reason = reasons.apply(run, registry);
     if (reason.isBlank()) {
       findings.add(Invariant.I7, run.id(), "It is " + run.state() + " without a reason.");
     }

@@ -9,6 +9,7 @@ import io.trainyard.store.blob.CorruptBlobException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -17,12 +18,12 @@ import java.util.function.Supplier;
  * and one audit.
  */
 final class StoredBlobCheck {
-  private final Auditor.BlobVerifier verifier;
+  private final Consumer<String> verifier;
   private final Supplier<RunRegistry> currentRegistry;
   private final Set<String> verifiedCheckpoints = new HashSet<>();
   private final Set<String> verifiedModels = new HashSet<>();
 
-  StoredBlobCheck(Auditor.BlobVerifier verifier, Supplier<RunRegistry> currentRegistry) {
+  StoredBlobCheck(Consumer<String> verifier, Supplier<RunRegistry> currentRegistry) {
     this.verifier = verifier;
     this.currentRegistry = currentRegistry;
   }
@@ -42,7 +43,7 @@ final class StoredBlobCheck {
       return;
     }
     try {
-      verifier.verify(id);
+      verifier.accept(id);
       verified.add(id);
     } catch (CorruptBlobException e) {
       if (currentRegistry.get().find(run.id()).stream()

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -47,11 +48,11 @@ public final class ConfigLoader {
     SmallRyeConfigBuilder builder =
         new SmallRyeConfigBuilder()
             .withMapping(NodeConfig.class)
-            .withConverter(Role.class, FILE_RANK, EnumConverter.of(Role.class))
-            .withConverter(AuthMode.class, FILE_RANK, EnumConverter.of(AuthMode.class))
-            .withConverter(Exposure.class, FILE_RANK, EnumConverter.of(Exposure.class))
-            .withConverter(RedisOwner.class, FILE_RANK, EnumConverter.of(RedisOwner.class))
-            .withDefaultValues(DerivedDefaults.of(merged))
+            .withConverter(Role.class, FILE_RANK, Converters.ofEnum(Role.class))
+            .withConverter(AuthMode.class, FILE_RANK, Converters.ofEnum(AuthMode.class))
+            .withConverter(Exposure.class, FILE_RANK, Converters.ofEnum(Exposure.class))
+            .withConverter(RedisOwner.class, FILE_RANK, Converters.ofEnum(RedisOwner.class))
+            .withDefaultValues(derivedDefaults(merged))
             .withSources(
                 new PropertiesConfigSource(fromFile, "file", FILE_RANK),
                 new PropertiesConfigSource(fromEnvironment, "environment", ENVIRONMENT_RANK),
@@ -66,7 +67,7 @@ public final class ConfigLoader {
       SmallRyeConfig config = builder.build();
       return config.getConfigMapping(NodeConfig.class);
     } catch (ConfigValidationException e) {
-      throw new ConfigException(SettingErrorText.describe(e, merged), e);
+      throw new ConfigException(describe(e, merged), e);
     } catch (IllegalArgumentException e) {
       throw new ConfigException("A setting cannot be read: " + e.getMessage() + ".", e);
     }
@@ -116,5 +117,48 @@ public final class ConfigLoader {
     Map<String, String> settings = new LinkedHashMap<>();
     read.stringPropertyNames().forEach(name -> settings.put(name, read.getProperty(name)));
     return settings;
+  }
+
+  /** Defaults that depend on other settings. {@link NodeConfig} contains the constant ones. */
+  private static Map<String, String> derivedDefaults(Map<String, String> given) {
+    boolean worker =
+        "worker".equals(given.getOrDefault("trainyard.role", "").strip().toLowerCase(Locale.ROOT));
+    String nodeId = worker ? "worker-1" : "master";
+    Path home =
+        Path.of(
+            given.getOrDefault(
+                "trainyard.home",
+                Path.of(System.getProperty("user.home"), ".trainyard").toString()));
+    return Map.of(
+        "trainyard.http.port", worker ? "8000" : "5000",
+        "trainyard.node-id", nodeId,
+        "trainyard.home", home.toString(),
+        "trainyard.token-file", home.resolve("token").toString(),
+        "trainyard.data-dir",
+            home.resolve("node")
+                .resolve(given.getOrDefault("trainyard.node-id", nodeId))
+                .toString());
+  }
+
+  private static String describe(ConfigValidationException failure, Map<String, String> given) {
+    String problem = failure.getProblem(0).getMessage();
+    for (Map.Entry<String, String> setting : given.entrySet()) {
+      if (problem.contains(setting.getKey())) {
+        return setting.getKey()
+            + " cannot be \""
+            + EffectiveConfig.maskPassword(setting.getValue())
+            + "\": "
+            + reason(problem)
+            + ".";
+      }
+    }
+    return "The settings are incomplete: " + reason(problem) + ".";
+  }
+
+  /** Removes the prefixes that the configuration library adds. */
+  private static String reason(String problem) {
+    return problem
+        .replaceFirst("(?s)^.*whilst being converted ", "")
+        .replaceFirst("(?s)^.*SRCFG\\d+: ", "");
   }
 }

@@ -3,8 +3,10 @@ package io.trainyard.node.config;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
@@ -135,17 +137,30 @@ final class Converters {
 
   private static URI uri(String text, Set<String> schemes, String example) {
     String wanted = "it must be an address such as " + example;
+    URI uri;
     try {
-      URI uri = URI.create(text.strip());
-      String scheme = uri.getScheme();
-      if (scheme == null
-          || !schemes.contains(scheme.toLowerCase(Locale.ROOT))
-          || uri.getHost() == null) {
-        throw new IllegalArgumentException(wanted);
-      }
-      return uri;
+      uri = URI.create(text.strip());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(wanted, e);
     }
+    if (uri.getHost() == null
+        || !schemes.contains(String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT))) {
+      throw new IllegalArgumentException(wanted);
+    }
+    return uri;
+  }
+
+  /** Takes the name of a constant, in upper or lower case. */
+  static <E extends Enum<E>> Converter<E> ofEnum(Class<E> type) {
+    List<E> constants = List.of(type.getEnumConstants());
+    String allowed =
+        constants.stream()
+            .map(one -> one.name().toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining(" or "));
+    return text ->
+        constants.stream()
+            .filter(one -> one.name().equalsIgnoreCase(text.strip()))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("it must be " + allowed));
   }
 }

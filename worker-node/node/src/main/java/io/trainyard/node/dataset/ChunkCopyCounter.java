@@ -14,14 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds the copies of the chunks of a dataset. Blocking. Safe for use by any thread. */
-final class ChunkCopyCounter {
-  private final BlobStore blobs;
-  private final BlobCache cache;
-
-  ChunkCopyCounter(BlobStore blobs, BlobCache cache) {
-    this.blobs = blobs;
-    this.cache = cache;
-  }
+record ChunkCopyCounter(BlobStore blobs, BlobCache cache) {
 
   ChunkMap locate(String dataset, DatasetManifest manifest) {
     Optional<Set<String>> cached = cache.findCached(ChunkGarbageCollector.chunkIds(manifest));

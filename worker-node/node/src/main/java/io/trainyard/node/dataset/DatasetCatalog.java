@@ -32,17 +32,9 @@ import org.slf4j.LoggerFactory;
  * Finds datasets and their manifests. A manifest is a blob whose hash is the id of the dataset, so
  * each read checks it. Blocking. Safe for use by any thread.
  */
-public final class DatasetCatalog implements BlobReferences {
+public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements BlobReferences {
   private static final Logger log = LoggerFactory.getLogger(DatasetCatalog.class);
   private static final int MIN_PREFIX_LENGTH = 4;
-
-  private final DatasetTable table;
-  private final BlobStore blobs;
-
-  public DatasetCatalog(DatasetTable table, BlobStore blobs) {
-    this.table = table;
-    this.blobs = blobs;
-  }
 
   /** All datasets, the newest first. */
   public List<DatasetView> list() {

@@ -26,12 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Packs items into chunks and stores them, with a few chunks in memory whatever the size. The
  * result is not visible as a dataset until its manifest is published. Safe for use by any thread.
  */
-public final class DatasetPacker {
-  private final Function<byte[], BlobRecord> store;
-
-  DatasetPacker(Function<byte[], BlobRecord> store) {
-    this.store = store;
-  }
+public record DatasetPacker(Function<byte[], BlobRecord> store) {
 
   /** A manifest and the records of the blobs that it names. */
   public record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
@@ -66,10 +61,9 @@ public final class DatasetPacker {
       NewDatasetItems input, Collection<String> stored, StoreProgressListener progress)
       throws IOException {
     ParallelChunkWriter writer = new ParallelChunkWriter(store);
-    try {
+    try (writer) {
       return store(input, writer, progress);
     } finally {
-      writer.close();
       stored.addAll(writer.storedIds());
     }
   }
@@ -80,14 +74,13 @@ public final class DatasetPacker {
       throws IOException {
     ParallelChunkWriter writer = new ParallelChunkWriter(store);
     List<String> chunks = dataset.manifest().blobs().stream().distinct().toList();
-    try {
+    try (writer) {
       for (String chunk : chunks) {
         writer.add(dataset.chunks().read(chunk));
         progress.stored(writer.count(), chunks.size());
       }
       return new PackedDataset(dataset.manifest(), writer.awaitAll());
     } finally {
-      writer.close();
       stored.addAll(writer.storedIds());
     }
   }

@@ -53,17 +53,44 @@ final class DatasetStorer {
 
   /** A source of a dataset; opened only if it is not stored yet. */
   interface IngestSource {
-    /** Opens the source, passes its content to the destination and closes it. */
-    PublishedDataset open(IngestDestination destination, StoreProgressListener progress)
-        throws IOException;
+    /** Opens the source, passes its content to the ingest and closes it. */
+    PublishedDataset open(Ingest ingest) throws IOException;
+  }
 
-    /** Stores what the source contains. */
-    interface IngestDestination {
-      /** Packs items into chunks and stores them. */
-      PublishedDataset storeItems(NewDatasetItems input) throws IOException;
+  /** Stores what one source contains. Used by one thread. */
+  final class Ingest implements StoreProgressListener {
+    private final String name;
+    private final String digest;
+    private final ActiveIngest progress;
+    private final List<String> storedChunks = new ArrayList<>();
 
-      /** Stores chunks that are packed already. */
-      PublishedDataset storeChunks(ImportableDataset dataset) throws IOException;
+    private Ingest(String name, String digest) {
+      this.name = name;
+      this.digest = digest;
+      this.progress = datasetStoringProgress.start(name);
+    }
+
+    StoreProgressListener progress() {
+      return progress;
+    }
+
+    /** Packs items into chunks and stores them. */
+    PublishedDataset storeItems(NewDatasetItems input) throws IOException {
+      return publisher.publish(
+          name, input.details(), packer.store(input, storedChunks, this), digest);
+    }
+
+    /** Stores chunks that are packed already. */
+    PublishedDataset storeChunks(ImportableDataset dataset) throws IOException {
+      return publisher.publish(
+          name, dataset.details(), packer.copyChunks(dataset, storedChunks, this), digest);
+    }
+
+    /** Checks the free space with each chunk, as the disk may fill up meanwhile. */
+    @Override
+    public void stored(long items, long of) {
+      disk.check();
+      progress.stored(items, of);
     }
   }
 
@@ -116,61 +143,20 @@ final class DatasetStorer {
 
   private PublishedDataset ingestNew(String name, String digest, IngestSource source) {
     disk.check();
-    List<String> stored = new ArrayList<>();
-    try (ActiveIngest ingest = datasetStoringProgress.start(name)) {
-      return collector.withStoringLock(() -> open(name, digest, source, stored, ingest));
+    Ingest ingest = new Ingest(name, digest);
+    try (ingest.progress) {
+      return collector.withStoringLock(() -> open(source, ingest));
     } catch (RuntimeException e) {
-      collector.collectAfterFailure(stored);
+      collector.collectAfterFailure(ingest.storedChunks);
       throw e;
     }
   }
 
-  /** Checks the free space with each chunk, as the disk may fill up meanwhile. */
-  private StoreProgressListener withDiskCheck(StoreProgressListener progress) {
-    return new StoreProgressListener() {
-      @Override
-      public void fetched(long bytes, long of) {
-        progress.fetched(bytes, of);
-      }
-
-      @Override
-      public void stored(long items, long of) {
-        disk.check();
-        progress.stored(items, of);
-      }
-    };
-  }
-
-  private PublishedDataset open(
-      String name,
-      String digest,
-      IngestSource source,
-      List<String> stored,
-      StoreProgressListener progress) {
+  private PublishedDataset open(IngestSource source, Ingest ingest) {
     try {
-      return source.open(destinationFor(name, digest, stored, withDiskCheck(progress)), progress);
+      return source.open(ingest);
     } catch (IOException e) {
-      // Most reads fail because the disk is full, and that message is clearer.
-      disk.check();
-      throw new TrainyardException(
-          ErrorCode.INVALID_DATASET, "The files cannot be read: " + e.getMessage(), e);
+      throw disk.unreadable(e);
     }
-  }
-
-  private IngestSource.IngestDestination destinationFor(
-      String name, String digest, List<String> stored, StoreProgressListener progress) {
-    return new IngestSource.IngestDestination() {
-      @Override
-      public PublishedDataset storeItems(NewDatasetItems input) throws IOException {
-        return publisher.publish(
-            name, input.details(), packer.store(input, stored, progress), digest);
-      }
-
-      @Override
-      public PublishedDataset storeChunks(ImportableDataset dataset) throws IOException {
-        return publisher.publish(
-            name, dataset.details(), packer.copyChunks(dataset, stored, progress), digest);
-      }
-    };
   }
 }

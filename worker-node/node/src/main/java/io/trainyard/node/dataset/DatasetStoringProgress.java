@@ -2,7 +2,6 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.Storing.Step;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -19,8 +18,7 @@ public final class DatasetStoringProgress {
   }
 
   List<Storing> all() {
-    Collection<Storing> values = progressByIngest.values();
-    return List.copyOf(values);
+    return List.copyOf(progressByIngest.values());
   }
 
   public final class ActiveIngest implements StoreProgressListener, AutoCloseable {

@@ -25,12 +25,10 @@ import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
+import io.trainyard.node.dataset.DatasetStorer.Ingest;
 import io.trainyard.node.dataset.DatasetStorer.IngestSource;
-import io.trainyard.node.dataset.DatasetStorer.IngestSource.IngestDestination;
 import io.trainyard.node.dataset.loading.CacheWarmer;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
-import io.trainyard.node.dataset.loading.ChunkReadCounts;
-import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.upload.StagedUploads;
 import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.StagingDirectories;
@@ -51,6 +49,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The datasets of a master. Blocking; throws TrainyardExceptions. Safe for use by any thread. */
 public final class DatasetsService implements Datasets {
@@ -67,15 +66,18 @@ public final class DatasetsService implements Datasets {
   private final DatasetPublisher datasetPublisher;
   private final DatasetStorer ingestion;
   private final ChunkGarbageCollector collector;
-  private final CacheWarmer cacheWarmer;
+
   private final MnistFinder mnist;
   private final SyntheticDigitDataset synthetic;
-  private final DatasetUsage usage;
+
+  /** The unfinished runs and searches that use the dataset with an id. */
+  private final Function<String, List<String>> usage;
+
   private final FreeDiskCheck disk;
   private final StagingDirectories stagingDirectories;
   private final UploadParser uploadParser;
   private final StagedUploads uploads;
-  private final ChunkCopyCounter chunkCopyCounter;
+
   private final BlobCache cache;
   private final DatasetVersions versions;
   private final DatasetStoringProgress datasetStoringProgress = new DatasetStoringProgress();
@@ -86,7 +88,7 @@ public final class DatasetsService implements Datasets {
       BlobCache cache,
       MnistFinder mnist,
       SyntheticDigitDataset synthetic,
-      DatasetUsage usage,
+      Function<String, List<String>> usage,
       StagingConfig stagingConfig,
       Clock clock) {
     this.catalog = new DatasetCatalog(table, blobs);
@@ -98,7 +100,7 @@ public final class DatasetsService implements Datasets {
     this.ingestion =
         new DatasetStorer(
             table, catalog, blobs, datasetPublisher, collector, disk, datasetStoringProgress);
-    this.cacheWarmer = new CacheWarmer(cache);
+
     this.mnist = mnist;
     this.synthetic = synthetic;
     this.usage = usage;
@@ -107,7 +109,7 @@ public final class DatasetsService implements Datasets {
     this.uploads =
         new StagedUploads(
             uploadParser, stagingDirectories, publisher(), datasetStoringProgress, clock);
-    this.chunkCopyCounter = new ChunkCopyCounter(blobs, cache);
+
     this.cache = cache;
     this.versions = new DatasetVersions(catalog, blobs, cache, datasetPublisher, collector, disk);
   }
@@ -120,22 +122,20 @@ public final class DatasetsService implements Datasets {
     };
   }
 
-  private PublishedDataset openMnist(IngestDestination destination, StoreProgressListener progress)
-      throws IOException {
-    MnistFinder.Found found = mnist.find(progress);
+  private PublishedDataset openMnist(Ingest ingest) throws IOException {
+    MnistFinder.Found found = mnist.find(ingest.progress());
     StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     try (StagingDirectory directory = stagingDirectories.create();
         ParsedDataset dataset =
             IdxDatasetReader.read(found.files(), directory.folder(), limits, HoldOut.NONE)) {
-      return destination.storeItems(NewDatasetItems.of(dataset, found.source()));
+      return ingest.storeItems(NewDatasetItems.of(dataset, found.source()));
     }
   }
 
-  private PublishedDataset openSynthetic(
-      IngestDestination destination, StoreProgressListener progress) throws IOException {
+  private PublishedDataset openSynthetic(Ingest ingest) throws IOException {
     // The digits are generated, so there is no reading step to report.
-    progress.stored(0, synthetic.training().items() + synthetic.test().items());
-    return destination.storeItems(
+    ingest.progress().stored(0, synthetic.training().items() + synthetic.test().items());
+    return ingest.storeItems(
         new NewDatasetItems(
             DatasetManifest.IMAGE_CLASSIFICATION,
             synthetic.training(),
@@ -155,21 +155,20 @@ public final class DatasetsService implements Datasets {
     return ingest(
         DatasetName.validate(upload.name()),
         UploadDigest.of(upload),
-        (destination, progress) -> {
+        ingest -> {
           try (StagingDirectory directory = stagingDirectories.create();
               ParsedDataset dataset = uploadParser.read(upload, directory.folder())) {
             if (dataset.faultCount() > 0) {
               throw StagedUploads.faultsRefused(dataset);
             }
-            return destination.storeItems(NewDatasetItems.of(dataset, UPLOAD));
+            return ingest.storeItems(NewDatasetItems.of(dataset, UPLOAD));
           }
         });
   }
 
   /** Stores a dataset of another cluster; if its name is taken, adds a part of its id to it. */
   public StoreAnswer importDataset(ImportableDataset dataset) {
-    return ingest(
-        nameOf(dataset), dataset.id(), (destination, progress) -> destination.storeChunks(dataset));
+    return ingest(nameOf(dataset), dataset.id(), ingest -> ingest.storeChunks(dataset));
   }
 
   /** A dataset that is stored already keeps its names. */
@@ -204,9 +203,7 @@ public final class DatasetsService implements Datasets {
       @Override
       public StoreAnswer publish(String name, String digest, ParsedDataset dataset) {
         return ingest(
-            name,
-            digest,
-            (destination, progress) -> destination.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
+            name, digest, ingest -> ingest.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
       }
 
       @Override
@@ -284,7 +281,7 @@ public final class DatasetsService implements Datasets {
   @Override
   public ChunkMap chunks(String ref) {
     DatasetView view = catalog.find(ref);
-    return chunkCopyCounter.locate(view.id(), catalog.manifest(view.id()));
+    return new ChunkCopyCounter(blobs, cache).locate(view.id(), catalog.manifest(view.id()));
   }
 
   @Override
@@ -292,15 +289,7 @@ public final class DatasetsService implements Datasets {
     DatasetView view = catalog.find(ref);
     DatasetManifest manifest = catalog.manifest(view.id());
     try {
-      Chunk first =
-          new CachedChunkSource(
-                  "training",
-                  manifest.training(),
-                  manifest,
-                  cache,
-                  new ChunkReadCounts(),
-                  ChunkReadRetryPolicy.NO_RETRY)
-              .get(0);
+      Chunk first = CachedChunkSource.of(manifest, Split.TRAINING, cache).get(0);
       return new SampleList(
           view.id(), DataKinds.of(manifest).columns(), ItemSampler.pick(first, manifest));
     } catch (IOException e) {
@@ -333,7 +322,7 @@ public final class DatasetsService implements Datasets {
     DatasetView found = catalog.find(ref);
     List<DatasetView> all = found.name().equals(ref) ? catalog.versions(found) : List.of(found);
     List<String> users =
-        all.stream().flatMap(view -> usage.usersOf(view.id()).stream()).distinct().toList();
+        all.stream().flatMap(view -> usage.apply(view.id()).stream()).distinct().toList();
     if (!users.isEmpty()) {
       throw TrainyardException.of(
           ErrorCode.IN_USE,
@@ -366,7 +355,7 @@ public final class DatasetsService implements Datasets {
   @Override
   public WarmAnswer warm(String ref) {
     DatasetView view = catalog.find(ref);
-    return cacheWarmer.warm(
-        view.name(), ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())));
+    return new CacheWarmer(cache)
+        .warm(view.name(), ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())));
   }
 }

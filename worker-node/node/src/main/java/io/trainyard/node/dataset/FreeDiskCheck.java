@@ -10,12 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Rejects new data if the disk is nearly full. Safe for use by any thread. */
-public final class FreeDiskCheck {
-  private final StagingConfig config;
-
-  FreeDiskCheck(StagingConfig config) {
-    this.config = config;
-  }
+public record FreeDiskCheck(StagingConfig config) {
 
   /** Creates the folder if necessary; throws INSUFFICIENT_STORAGE if too little space is free. */
   public void check() {
@@ -34,5 +29,14 @@ public final class FreeDiskCheck {
       throw new TrainyardException(
           ErrorCode.INSUFFICIENT_STORAGE, "The folder %s cannot be used.".formatted(folder), e);
     }
+  }
+
+  /**
+   * Throws INSUFFICIENT_STORAGE instead if the disk is full, which is the usual and clearer cause.
+   */
+  public TrainyardException unreadable(IOException cause) {
+    check();
+    return new TrainyardException(
+        ErrorCode.INVALID_DATASET, "The files cannot be read: " + cause.getMessage(), cause);
   }
 }

@@ -1,18 +1,23 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.kind.StoredItem;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginPage;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
 import io.trainyard.node.dataset.loading.SplitChunks;
+import io.trainyard.node.dataset.version.VersionItems;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the items at given positions of a split as the user knows them. Reads each blob once, and
@@ -41,10 +47,35 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     for (long position : ascending) {
       Chunk chunk = read.get((int) (position / chunks.itemsPerChunk()));
       int index = (int) (position % chunks.itemsPerChunk());
-      samples.put(
-          position, KnownItem.of(chunk, index, manifest, origins.get(position), pictureSide));
+      samples.put(position, withOrigin(chunk, index, origins.get(position), pictureSide));
     }
     return positions.stream().map(samples::get).toList();
+  }
+
+  /** A large picture with its file, or a row with its cells. */
+  private ItemSample withOrigin(
+      Chunk chunk, int index, @Nullable ItemOrigin origin, int pictureSide) throws IOException {
+    ItemSample plain = ItemSampler.sample(chunk, index, manifest, pictureSide);
+    Map<String, String> cells = new LinkedHashMap<>();
+    if (origin == null) {
+      cells.putAll(DataKinds.of(manifest).restoredCells(StoredItem.of(chunk, index, manifest)));
+    } else {
+      List<String> columns = Objects.requireNonNull(manifest.origins()).columns();
+      for (int i = 0; i < Math.min(columns.size(), origin.cells().size()); i++) {
+        cells.put(columns.get(i), Words.safe(origin.cells().get(i)));
+      }
+    }
+    cells.putAll(Objects.requireNonNullElse(plain.texts(), Map.of()));
+    return new ItemSample(
+        plain.label(),
+        plain.png(),
+        plain.values(),
+        plain.texts(),
+        origin == null || origin.file().isEmpty() ? null : Words.safe(origin.file()),
+        origin == null || origin.line() == 0 ? null : origin.line(),
+        cells.isEmpty() ? null : cells,
+        plain.recording(),
+        plain.wav());
   }
 
   private static void check(long position, long items) {
@@ -65,7 +96,7 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     Latest<int[]> order = new Latest<>(new IntPages(stored.order(), manifest.items(), blobs)::page);
     Map<Integer, Long> byOrigin = new TreeMap<>();
     for (long position : positions) {
-      int item = Math.toIntExact(itemsBefore() + position);
+      int item = new VersionItems(manifest, blobs).position(split, position);
       byOrigin.put(order.get(item / IntPages.PER_PAGE)[item % IntPages.PER_PAGE], position);
     }
     Latest<OriginPage> pages =
@@ -82,14 +113,6 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
       index -= stored.pages().get(page++).items();
     }
     return pages.get(page).get(index);
-  }
-
-  private long itemsBefore() {
-    return switch (split) {
-      case TRAINING -> 0;
-      case VALIDATION -> manifest.training().items();
-      case TEST -> manifest.training().items() + manifest.validation().items();
-    };
   }
 
   /** Keeps what it read last. */

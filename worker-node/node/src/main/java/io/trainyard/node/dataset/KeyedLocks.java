@@ -13,22 +13,17 @@ public final class KeyedLocks {
 
   public <T> T withLock(String key, Supplier<T> work) {
     CountedLock countedLock =
-        locks.merge(key, new CountedLock(new ReentrantLock(true), 1), (old, one) -> addUser(old));
+        locks.merge(
+            key,
+            new CountedLock(new ReentrantLock(true), 1),
+            (old, one) -> new CountedLock(old.lock(), old.users() + 1));
     countedLock.lock().lock();
     try {
       return work.get();
     } finally {
       countedLock.lock().unlock();
-      locks.computeIfPresent(key, (k, old) -> removeUser(old));
+      locks.computeIfPresent(
+          key, (k, old) -> old.users() == 1 ? null : new CountedLock(old.lock(), old.users() - 1));
     }
-  }
-
-  private static CountedLock addUser(CountedLock old) {
-    return new CountedLock(old.lock(), old.users() + 1);
-  }
-
-  @SuppressWarnings("NullAway") // null removes the entry
-  private static CountedLock removeUser(CountedLock old) {
-    return old.users() == 1 ? null : new CountedLock(old.lock(), old.users() - 1);
   }
 }

@@ -22,29 +22,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the files of MNIST: in a given folder, in the local cache or on public mirrors. Checks
  * their bytes. Blocking; one call at a time.
+ *
+ * @param folder a folder of the user that may have the files
+ * @param cache a folder for downloads
+ * @param mirrors base addresses, tried in order
  */
-public final class MnistFinder {
+public record MnistFinder(
+    Optional<Path> folder, Path cache, List<URI> mirrors, Downloader downloader) {
   private static final Logger log = LoggerFactory.getLogger(MnistFinder.class);
 
   /** The largest file has 10 MB; a larger download cannot be MNIST. */
   private static final long MAX_BYTES = 32_000_000;
-
-  private final Optional<Path> folder;
-  private final Path cache;
-  private final List<URI> mirrors;
-  private final Downloader downloader;
-
-  /**
-   * @param folder a folder of the user that may have the files
-   * @param cache a folder for downloads
-   * @param mirrors base addresses, tried in order
-   */
-  public MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors, Downloader downloader) {
-    this.folder = folder;
-    this.cache = cache;
-    this.mirrors = List.copyOf(mirrors);
-    this.downloader = downloader;
-  }
 
   /** The files and a description of their source. */
   record Found(IdxFilePaths files, String source) {}

@@ -1,7 +1,9 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -72,14 +73,6 @@ public final class ParallelChunkWriter implements AutoCloseable {
   /** Waits for the writes in flight, so that a failed ingest leaves none running. */
   @Override
   public void close() {
-    threads.shutdown();
-    try {
-      if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
-        threads.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      threads.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    ExecutorShutdown.awaitOrInterrupt(threads, Duration.ofMinutes(1));
   }
 }

@@ -47,12 +47,11 @@ public final class SplitPacker {
    * @param chunks the records of all chunks, in order
    */
   public List<DatasetSplit> splits(List<BlobRecord> chunks) {
+    List<String> ids = chunks.stream().map(BlobRecord::id).toList();
     return packedSplits.stream()
-        .map(split -> split(split.items(), chunks.subList(split.from(), split.to())))
+        .map(
+            split ->
+                new DatasetSplit(split.items(), List.copyOf(ids.subList(split.from(), split.to()))))
         .toList();
-  }
-
-  private static DatasetSplit split(long items, List<BlobRecord> chunks) {
-    return new DatasetSplit(items, chunks.stream().map(BlobRecord::id).toList());
   }
 }

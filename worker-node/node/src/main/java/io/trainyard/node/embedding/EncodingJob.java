@@ -6,7 +6,6 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.dataset.loading.SplitChunks;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.EmbeddingKey;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +47,6 @@ public record EncodingJob(Split split, int chunk, long position, EmbeddingKey ke
   /** The same for all jobs with the same result, also those of other runs. */
   String name() {
     String text = key.chunkId() + ":" + key.firstItem() + ":" + key.items() + ":" + key.embedding();
-    return Checksums.sha256(StandardCharsets.UTF_8.encode(text));
+    return Checksums.sha256OfText(text);
   }
 }

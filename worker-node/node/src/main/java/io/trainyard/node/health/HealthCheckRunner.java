@@ -6,6 +6,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.store.HealthCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -50,33 +51,21 @@ final class HealthCheckRunner {
 
   /** Returns the answer; after the limit, the state that follows from the missing answer. */
   Health.Dependency awaitResult(Duration limit) {
+    Future<Health.Dependency> answer = Objects.requireNonNull(pending, "the check was not started");
     try {
-      lastResult = awaitAnswer(limit);
+      lastResult = answer.get(Math.max(0, limit.toNanos()), TimeUnit.NANOSECONDS);
+      pending = null;
       return lastResult;
     } catch (TimeoutException e) {
       return lateResult();
     } catch (ExecutionException e) {
+      pending = null;
       Throwable cause = e.getCause() == null ? e : e.getCause();
       lastResult = down("does not answer (" + cause.getMessage() + ")");
       return lastResult;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return down("was not checked to the end");
-    }
-  }
-
-  private Health.Dependency awaitAnswer(Duration limit)
-      throws ExecutionException, InterruptedException, TimeoutException {
-    if (pending == null) {
-      throw new IllegalStateException("the check was not started: " + check.name());
-    }
-    try {
-      Health.Dependency found = pending.get(Math.max(0, limit.toNanos()), TimeUnit.NANOSECONDS);
-      pending = null;
-      return found;
-    } catch (ExecutionException e) {
-      pending = null;
-      throw e;
     }
   }
 

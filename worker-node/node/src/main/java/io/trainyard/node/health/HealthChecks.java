@@ -7,7 +7,6 @@ import io.trainyard.store.HealthCheck;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the health checks of a node, except those of its stores. */
 public final class HealthChecks {
@@ -36,8 +35,12 @@ public final class HealthChecks {
         () ->
             needsUpgrade.getAsBoolean()
                 ? new Health.Dependency(
-                    name, Health.State.DOWN, null, why + impact, reasons(ReasonCode.UPGRADE_NEEDED))
-                : result(name, Health.State.UP, null, null));
+                    name,
+                    Health.State.DOWN,
+                    null,
+                    why + impact,
+                    List.of(CodedReason.of(ReasonCode.UPGRADE_NEEDED)))
+                : new Health.Dependency(name, Health.State.UP, null, null));
   }
 
   /**
@@ -59,15 +62,16 @@ public final class HealthChecks {
           int workers = liveWorkers.getAsInt();
           int served = taskPartitions.getAsInt();
           if (workers == 0 && startsInTime.getAsBoolean()) {
-            return result(name, Health.State.UP, null, "A worker starts when there is work.");
+            return new Health.Dependency(
+                name, Health.State.UP, null, "A worker starts when there is work.");
           } else if (workers == 0) {
             String why = "No worker sends heartbeats. " + impact;
-            return degraded(name, why, reasons(ReasonCode.WORKERS_DOWN));
+            return degraded(name, why, List.of(CodedReason.of(ReasonCode.WORKERS_DOWN)));
           } else if (workers > served) {
             CodedReason why = CodedReason.of(ReasonCode.WORKERS_WITHOUT_TASKS, served, workers);
             return degraded(name, why.sentence(), List.of(why));
           }
-          return result(name, Health.State.UP, null, null);
+          return new Health.Dependency(name, Health.State.UP, null, null);
         });
   }
 
@@ -76,16 +80,7 @@ public final class HealthChecks {
     return CodedReason.of(outage).sentence();
   }
 
-  private static List<CodedReason> reasons(ReasonCode code, Object... values) {
-    return List.of(CodedReason.of(code, values));
-  }
-
   private static Health.Dependency degraded(String name, String why, List<CodedReason> reasons) {
     return new Health.Dependency(name, Health.State.DEGRADED, null, why, reasons);
-  }
-
-  private static Health.Dependency result(
-      String name, Health.State state, @Nullable Double millis, @Nullable String why) {
-    return new Health.Dependency(name, state, millis, why);
   }
 }

@@ -11,14 +11,7 @@ import java.nio.file.Path;
  * The workers that share their cores with this one, because they name the same threads file. Each
  * leaves an empty file in a folder beside it.
  */
-public final class ColocatedWorkers {
-  private final Path folder;
-  private final String clusterId;
-
-  private ColocatedWorkers(Path threadsFile, String clusterId) {
-    this.folder = threadsFile.resolveSibling(threadsFile.getFileName() + ".workers");
-    this.clusterId = clusterId;
-  }
+public record ColocatedWorkers(Path folder, String clusterId) {
 
   /**
    * Makes a worker known to the others.
@@ -27,8 +20,9 @@ public final class ColocatedWorkers {
    */
   public static ColocatedWorkers join(Path threadsFile, String clusterId, String workerId)
       throws IOException {
-    ColocatedWorkers neighbours = new ColocatedWorkers(threadsFile, clusterId);
-    Files.createDirectories(neighbours.folder);
+    Path folder = threadsFile.resolveSibling(threadsFile.getFileName() + ".workers");
+    ColocatedWorkers neighbours = new ColocatedWorkers(folder, clusterId);
+    Files.createDirectories(folder);
     Files.write(neighbours.note(workerId), new byte[0]);
     return neighbours;
   }

@@ -26,8 +26,8 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
       Predicate<String> sharesCores,
       Optional<RunToHelp> current) {
     List<RunToHelp> candidates =
-        registry.dispatched().stream()
-            .flatMap(runId -> registry.find(runId).stream())
+        registry
+            .dispatchedRuns()
             .sorted(Comparator.comparing(Run::submittedOffset))
             .flatMap(run -> of(run, workerId, sharesCores).stream())
             .toList();

@@ -11,16 +11,8 @@ import java.util.function.Predicate;
  * Writes batches without leaving anything of removed runs. A removal deletes the history of the run
  * at once, but a write at the same time could store new records after that. For one thread.
  */
-final class HistoryWriter {
+record HistoryWriter(HistorySink sink, Predicate<String> removed) {
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
-
-  private final HistorySink sink;
-  private final Predicate<String> removed;
-
-  HistoryWriter(HistorySink sink, Predicate<String> removed) {
-    this.sink = sink;
-    this.removed = removed;
-  }
 
   /**
    * Blocks up to 30 s. If it throws, the whole batch may be written again.
@@ -30,12 +22,13 @@ final class HistoryWriter {
   void write(TelemetryDecoder.TelemetryBatch batch)
       throws InterruptedException, ExecutionException, TimeoutException {
     TelemetryDecoder.TelemetryBatch remaining = batch.withoutRuns(removed);
-    sink.appendMetrics(remaining.metrics())
-        .thenCombine(sink.appendLogs(remaining.lines()), (metrics, lines) -> true)
+    sink.appendMetrics()
+        .apply(remaining.metrics())
+        .thenCombine(sink.appendLogs().apply(remaining.lines()), (metrics, lines) -> true)
         .get(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    sink.onMetricsStored(remaining.metrics());
+    sink.onMetricsStored().accept(remaining.metrics());
     // Also for runs that were left out, because an earlier try may have written some of their
     // records.
-    batch.runIds().stream().filter(removed).forEach(sink::deleteRun);
+    batch.runIds().stream().filter(removed).forEach(sink.deleteRun());
   }
 }

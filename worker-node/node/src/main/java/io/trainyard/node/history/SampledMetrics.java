@@ -19,8 +19,12 @@ import org.slf4j.LoggerFactory;
  * Reads the curves of a run in about the same time for any length of the run. It stores a sample of
  * the metrics for each long run, so that only those after the sample must be read. Blocking; safe
  * for use by any thread.
+ *
+ * @param counting which metrics of a run count
+ * @param removed whether a run was removed
  */
-public final class SampledMetrics {
+public record SampledMetrics(
+    MetricStore store, Function<String, Counting> counting, Predicate<String> removed) {
   /** More than a chart is wide, so that it looks as if it had all points. */
   private static final int MAX_POINTS = Runs.MAX_SAMPLED_POINTS;
 
@@ -28,23 +32,6 @@ public final class SampledMetrics {
 
   /** The stored sample of a run lacks up to about this number of metrics. */
   private static final int UPDATE_INTERVAL = 5_000;
-
-  private final MetricStore store;
-  private final Function<String, Counting> counting;
-  private final Predicate<String> removed;
-
-  /**
-   * Reads from this store.
-   *
-   * @param counting which metrics of a run count
-   * @param removed whether a run was removed
-   */
-  public SampledMetrics(
-      MetricStore store, Function<String, Counting> counting, Predicate<String> removed) {
-    this.store = store;
-    this.counting = counting;
-    this.removed = removed;
-  }
 
   /**
    * All epochs of a run and at most {@code max} points of its curves, in order.

@@ -15,14 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Decodes records and selects those that the history keeps. Counts and skips foreign records. */
-final class TelemetryDecoder {
-  private final HistoryLogLineFilter lineFilter;
-  private final Counter skipped;
-
-  TelemetryDecoder(HistoryLogLineFilter lineFilter, Counter skipped) {
-    this.lineFilter = lineFilter;
-    this.skipped = skipped;
-  }
+record TelemetryDecoder(HistoryLogLineFilter lineFilter, Counter skipped) {
 
   record TelemetryBatch(List<Metric> metrics, List<LogLine> lines) {
     int size() {

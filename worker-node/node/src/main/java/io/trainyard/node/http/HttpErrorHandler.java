@@ -19,15 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Converts all failures to error responses (application/problem+json). Event loop only. */
-public final class HttpErrorHandler {
+public record HttpErrorHandler(ServedRoutes servedRoutes) {
   private static final Logger LOG = LoggerFactory.getLogger(HttpErrorHandler.class);
   private static final List<Integer> ROUTER_STATUSES = List.of(400, 404, 405, 406, 413, 415, 500);
-
-  private final ServedRoutes servedRoutes;
-
-  HttpErrorHandler(ServedRoutes servedRoutes) {
-    this.servedRoutes = servedRoutes;
-  }
 
   /** Handles all failures of the router. */
   void install(Router router) {
@@ -39,7 +33,8 @@ public final class HttpErrorHandler {
   /** Sends the error response of a failed request. */
   public void handle(RoutingContext context) {
     Throwable failure = context.failure();
-    ClientDisconnectedException disconnected = disconnection(failure);
+    // It can also be the cause of the failure of a service that wrote the response.
+    ClientDisconnectedException disconnected = causeOf(failure, ClientDisconnectedException.class);
     if (disconnected != null) {
       LOG.atInfo().addKeyValue("reason", disconnected.getMessage()).log("Response was broken off");
       ConnectionAbort.abort(context.request().connection());
@@ -54,11 +49,11 @@ public final class HttpErrorHandler {
     respond(context, problem);
   }
 
-  /** The disconnection that caused a failure, also of a service that wrote the response. */
-  private static @Nullable ClientDisconnectedException disconnection(@Nullable Throwable failure) {
+  /** The failure, or the first of its causes, that has this type. */
+  static <T extends Throwable> @Nullable T causeOf(@Nullable Throwable failure, Class<T> type) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ClientDisconnectedException disconnected) {
-        return disconnected;
+      if (type.isInstance(cause)) {
+        return type.cast(cause);
       }
     }
     return null;

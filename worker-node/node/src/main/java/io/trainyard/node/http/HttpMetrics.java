@@ -11,16 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Measures request durations by path template, so that clients cannot create time series. */
-public final class HttpMetrics {
+public record HttpMetrics(MeterRegistry registry) {
   private static final String ROUTE = "trainyard.route";
   private static final Set<String> METHODS =
       Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "PATCH", "OPTIONS");
-
-  private final MeterRegistry registry;
-
-  HttpMetrics(MeterRegistry registry) {
-    this.registry = registry;
-  }
 
   /** Starts the measurement. Must be the first handler of each request. */
   void startTiming(RoutingContext context) {

@@ -2,10 +2,10 @@ package io.trainyard.node.http;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.config.HostPort;
-import io.trainyard.node.config.KafkaClientProperties;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.http.openapi.OpenApiDocument;
 import io.trainyard.node.http.predict.PredictionsRoute;
@@ -42,6 +42,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,8 +108,7 @@ record NodeRouter(
     if (services instanceof NodeServices.MasterServices master) {
       addMasterRoutes(handlers, master, config, version, limits, executors);
     } else if (services instanceof NodeServices.WorkerServices worker) {
-      handlers.onExecutor(
-          Route.STATUS, executors.shortCalls(), request -> worker.status().status());
+      handlers.onExecutor(Route.STATUS, executors.shortCalls(), request -> worker.status().get());
     }
     servedRoutes.routes().forEach(route -> node.bindRoute(route, handlers));
     return node;
@@ -155,19 +155,18 @@ record NodeRouter(
                 master.runs(), master.datasets(), master.models(), master.assessments(), version))
         .addTo(handlers, executors.predictions());
     new AssessmentRoutes(master.assessments(), master.predictor()).addTo(handlers, executors);
-    Map<String, String> kafkaLogin =
-        config.kafka().configFile().map(KafkaClientProperties::values).orElse(Map.of());
-    new ClusterRoutes(master, kafka, kafkaLogin).addTo(handlers, executors);
+    Map<String, String> kafkaClient = new HashMap<>();
+    config.kafka().configFile().ifPresent(file -> kafkaClient.putAll(file.values()));
+    kafkaClient.put("bootstrap.servers", String.join(",", kafka));
+    new ClusterRoutes(master, kafka, new KafkaClientSettings(kafkaClient))
+        .addTo(handlers, executors);
     UploadTempFolder uploads = UploadTempFolder.forUploads(config.dataDir());
     deleteLeftovers(uploads, config);
-    new FileUploadRoutes(
-            master.datasets(),
-            master.uploads(),
-            master.transfers(),
-            requestFolders(uploads, config, limits, executors))
+    RequestFolders folders =
+        new RequestFolders(uploads, executors.transfers(), limits, config.http().uploadMaxBytes());
+    new FileUploadRoutes(master.datasets(), master.uploads(), master.transfers(), folders)
         .addTo(handlers);
-    new EncoderRoutes(master.encoders(), requestFolders(uploads, config, limits, executors), limits)
-        .addTo(handlers, executors.shortCalls());
+    new EncoderRoutes(master.encoders(), folders).addTo(handlers, executors.shortCalls());
     UploadTempFolder answers = UploadTempFolder.forAnswers(config.dataDir());
     new PredictionsRoute(
             master.predictor(),
@@ -175,12 +174,6 @@ record NodeRouter(
                 answers, executors.batches(), limits, config.http().uploadMaxBytes()),
             executors.rows())
         .addTo(handlers);
-  }
-
-  private static RequestFolders requestFolders(
-      UploadTempFolder folder, NodeConfig config, HttpLimits limits, RequestExecutors executors) {
-    return new RequestFolders(
-        folder, executors.transfers(), limits, config.http().uploadMaxBytes());
   }
 
   private static void deleteLeftovers(UploadTempFolder folder, NodeConfig config) {

@@ -1,5 +1,6 @@
 package io.trainyard.node.http;
 
+import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Audits;
 import io.trainyard.node.service.ClusterImportExport;
@@ -14,8 +15,8 @@ import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Searches;
 import io.trainyard.node.service.Tokens;
 import io.trainyard.node.service.Uploads;
-import io.trainyard.node.service.WorkerStatusSource;
 import io.trainyard.node.service.Workers;
+import java.util.function.Supplier;
 
 /** The services behind the routes of a node. */
 public sealed interface NodeServices {
@@ -46,6 +47,6 @@ public sealed interface NodeServices {
 
   /** The services of a worker. It forwards all other requests to a master. */
   record WorkerServices(
-      HealthProbe health, KafkaDiagnostics kafka, EventStreams streams, WorkerStatusSource status)
+      HealthProbe health, KafkaDiagnostics kafka, EventStreams streams, Supplier<WorkerView> status)
       implements NodeServices {}
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.http.openapi.RouteDoc;
 import io.trainyard.node.http.openapi.RouteDocs;
 import io.vertx.core.MultiMap;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /** Rejects unknown and repeated query parameters, so that none is ignored silently. */
@@ -39,6 +40,15 @@ public final class QueryParameterCheck {
             "This route has no parameter \"" + shown + "\"; it has " + listed(allowed) + ".");
       }
     }
+  }
+
+  /** Whether a flag is true; throws INVALID_REQUEST if it is neither true nor false. */
+  public static boolean isOn(RoutingContext routing, String name) {
+    List<String> given = routing.queryParam(name);
+    if (!List.of("true", "false").containsAll(given)) {
+      throw TrainyardException.ofField(INVALID_REQUEST, name, name + " must be true or false.");
+    }
+    return given.contains("true");
   }
 
   private static String listed(List<String> allowed) {

@@ -15,14 +15,8 @@ import java.util.stream.Collectors;
  * Reads the body of a request: JSON or, for some routes, a file. Limits its size, its media type
  * and the time it may take to arrive. Event loop only.
  */
-public final class RequestBodyReader {
+public record RequestBodyReader(HttpLimits limits) {
   private static final String JSON = "application/json";
-
-  private final HttpLimits limits;
-
-  RequestBodyReader(HttpLimits limits) {
-    this.limits = limits;
-  }
 
   /**
    * The files that a route accepts in addition to JSON.
@@ -60,6 +54,10 @@ public final class RequestBodyReader {
   /** Whether the body is declared as JSON in UTF-8. */
   public static boolean isJson(HttpServerRequest request) {
     return mediaType(request).equals(JSON) && isUtf8(request.getHeader("Content-Type"));
+  }
+
+  public static boolean isForm(HttpServerRequest request) {
+    return mediaType(request).startsWith("multipart/form-data");
   }
 
   /** The body's media type in lower case without parameters, or an empty text. */

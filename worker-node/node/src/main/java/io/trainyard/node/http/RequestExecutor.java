@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.node.time.ExecutorShutdown;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -117,14 +118,6 @@ public final class RequestExecutor implements AutoCloseable {
   /** Gives running requests a short time to finish, then interrupts them. */
   @Override
   public void close() {
-    executor.shutdown();
-    try {
-      if (!executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        executor.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      executor.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    ExecutorShutdown.awaitOrInterrupt(executor, Duration.ofSeconds(CLOSE_SECONDS));
   }
 }

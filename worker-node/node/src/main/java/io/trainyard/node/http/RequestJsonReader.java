@@ -1,6 +1,7 @@
 package io.trainyard.node.http;
 
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
+import static io.trainyard.node.http.HttpErrorHandler.causeOf;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.core.JsonParseException;
@@ -89,16 +90,15 @@ public final class RequestJsonReader {
   }
 
   private static TrainyardException toException(IOException e, byte[] json, Class<?> type) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof TrainyardException ours) {
-        return ours;
-      }
+    TrainyardException ours = causeOf(e, TrainyardException.class);
+    if (ours != null) {
+      return ours;
     }
     if (e instanceof UnrecognizedPropertyException unknown) {
       Class<?> inner = unknown.getReferringClass();
       return unknownField(unknown.getPropertyName(), inner.isRecord() ? inner : type, e);
     }
-    if (hasCause(e, StreamConstraintsException.class)) {
+    if (causeOf(e, StreamConstraintsException.class) != null) {
       return invalidRequest(
           "The JSON is nested too deeply or has a value that is too long.", null, e);
     }
@@ -184,13 +184,10 @@ public final class RequestJsonReader {
 
   /** Python writes gaps as NaN, which JSON does not have. Empty after other errors. */
   public static String hint(IOException e) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof JsonParseException parsing
-          && parsing.getOriginalMessage().startsWith("Non-standard token")) {
-        return " JSON has no NaN or Infinity: send null for a missing value.";
-      }
-    }
-    return "";
+    JsonParseException parsing = causeOf(e, JsonParseException.class);
+    return parsing != null && parsing.getOriginalMessage().startsWith("Non-standard token")
+        ? " JSON has no NaN or Infinity: send null for a missing value."
+        : "";
   }
 
   public static String locationOf(IOException e) {
@@ -200,15 +197,6 @@ public final class RequestJsonReader {
             + ", column "
             + parsing.getLocation().getColumnNr()
         : "";
-  }
-
-  private static boolean hasCause(Throwable e, Class<? extends Throwable> type) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (type.isInstance(cause)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static TrainyardException invalidRequest(

@@ -38,7 +38,13 @@ public final class RouteHandlers {
 
   /** Handles a route on the executor. */
   public RouteHandlers onExecutor(Route route, RequestExecutor executor, BlockingHandler handler) {
-    return onEventLoop(route, context -> handleBlocking(route, executor, handler, context));
+    ResponseExecutor unlimited = (request, context, work) -> executor.execute(context, work);
+    return onEventLoop(
+        route,
+        routing -> {
+          Future<byte[]> body = readJson(routing).map(bytes -> checkUnexpectedBody(route, bytes));
+          handle(route, routing, body, unlimited, handler);
+        });
   }
 
   /** Handles a route on the event loop. */
@@ -53,24 +59,18 @@ public final class RouteHandlers {
     return Optional.ofNullable(handlers.get(route));
   }
 
+  /** Handles a route on the executor, with a time limit that includes the wait for a thread. */
+  public RouteHandlers onExecutor(
+      Route route, RequestExecutor executor, Duration timeout, BlockingHandler handler) {
+    return onExecutorWithFile(route, request -> executor, Set.of(), 0, timeout, handler);
+  }
+
   /**
-   * Handles a route whose body may be a file instead of JSON, with a time limit.
+   * The same for a route whose body may be a file instead of JSON.
    *
    * @param mediaTypes accepted media types of files, in lower case
    * @param maxBytes maximum size of a file
-   * @param timeout time limit, including the wait for a thread
    */
-  public RouteHandlers onExecutorWithFile(
-      Route route,
-      RequestExecutor executor,
-      Set<String> mediaTypes,
-      int maxBytes,
-      Duration timeout,
-      BlockingHandler handler) {
-    return onExecutorWithFile(route, request -> executor, mediaTypes, maxBytes, timeout, handler);
-  }
-
-  /** The same with an executor that depends on the request. */
   public RouteHandlers onExecutorWithFile(
       Route route,
       Function<RouteRequest, RequestExecutor> executor,
@@ -88,16 +88,6 @@ public final class RouteHandlers {
                 bodyReader.read(routing, files),
                 (request, context, work) -> executor.apply(request).execute(context, timeout, work),
                 handler));
-  }
-
-  private void handleBlocking(
-      Route route, RequestExecutor executor, BlockingHandler handler, RoutingContext routing) {
-    Future<byte[]> body =
-        bodyReader
-            .read(routing, AcceptedFiles.NONE)
-            .map(bytes -> checkUnexpectedBody(route, bytes));
-    handle(
-        route, routing, body, (request, context, work) -> executor.execute(context, work), handler);
   }
 
   /** Executes the creation of a response. */

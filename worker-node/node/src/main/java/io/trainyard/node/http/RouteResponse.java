@@ -1,5 +1,7 @@
 package io.trainyard.node.http;
 
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.dataset.StoreAnswer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record RouteResponse(int status, @Nullable Object body, Map<String, String> headers) {
   private static final int OK = 200;
+  private static final int CREATED = 201;
+  private static final int ACCEPTED = 202;
   private static final int NO_CONTENT = 204;
 
   public RouteResponse {
@@ -22,6 +26,20 @@ public record RouteResponse(int status, @Nullable Object body, Map<String, Strin
 
   public static RouteResponse of(int status, Object body) {
     return new RouteResponse(status, body, Map.of());
+  }
+
+  public static RouteResponse created(Object body) {
+    return of(CREATED, body);
+  }
+
+  public static RouteResponse accepted(Object body) {
+    return of(ACCEPTED, body);
+  }
+
+  /** For a dataset that has been stored, or was there already. */
+  public static RouteResponse stored(StoreAnswer dataset) {
+    return of(dataset.status().equals("stored") ? CREATED : OK, dataset)
+        .withLocation(Route.DATASET.with(dataset.id()));
   }
 
   /** A body that is sent as it is. */

@@ -1,6 +1,7 @@
 package io.trainyard.node.http;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.node.config.AuthMode;
@@ -10,6 +11,7 @@ import io.trainyard.node.http.security.ServerAccessToken;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -148,7 +150,7 @@ public final class WebServer implements AutoCloseable {
         .setStatusCode(problem.status())
         .putHeader("Content-Type", Problem.MEDIA_TYPE)
         .putHeader("Connection", "close")
-        .end(io.vertx.core.buffer.Buffer.buffer(io.trainyard.contract.codec.Json.bytes(problem)))
+        .end(Buffer.buffer(Json.bytes(problem)))
         .onComplete(sent -> ConnectionAbort.abort(request.connection()));
   }
 

@@ -15,8 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state of the runs according to the journal. Thread-safe. */
-public final class JournalRunStates {
-  private final Journal journal;
+public record JournalRunStates(Journal journal) {
 
   /**
    * What a stream needs to know about a run.
@@ -29,10 +28,6 @@ public final class JournalRunStates {
       boolean ended,
       @Nullable StreamPosition metrics,
       @Nullable StreamPosition logs) {}
-
-  public JournalRunStates(Journal journal) {
-    this.journal = journal;
-  }
 
   Optional<RunSummary> find(String runId) {
     return journal.registry().find(runId).map(JournalRunStates::summary);

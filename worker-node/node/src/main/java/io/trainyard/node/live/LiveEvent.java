@@ -28,16 +28,4 @@ record LiveEvent(
   LiveEvent withNext(long other) {
     return new LiveEvent(source, other, runId, at, name, json, endsRun, stillCounts);
   }
-
-  /** An event that always counts. */
-  static LiveEvent counting(
-      int source,
-      long next,
-      @Nullable String runId,
-      long at,
-      String name,
-      Supplier<String> json,
-      boolean ends) {
-    return new LiveEvent(source, next, runId, at, name, json, ends, () -> true);
-  }
 }

@@ -14,14 +14,7 @@ import org.jspecify.annotations.Nullable;
  * not count. Writes the JSON again, so that line breaks of a sender cannot reach a stream.
  * Thread-safe.
  */
-final class LiveEventDecoder {
-  private final JournalRunStates states;
-  private final Counter skipped;
-
-  LiveEventDecoder(JournalRunStates states, Counter skipped) {
-    this.states = states;
-    this.skipped = skipped;
-  }
+record LiveEventDecoder(JournalRunStates states, Counter skipped) {
 
   Optional<LiveEvent> decode(int source, LogRecord record) {
     return StreamSources.isMetrics(source) ? metric(source, record) : log(source, record);

@@ -7,6 +7,7 @@ import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Converts the data of stream events to JSON on one line without control characters. */
 final class LiveEventJson {
@@ -16,8 +17,8 @@ final class LiveEventJson {
   static final String GAP = "gap";
   static final String RESET = "reset";
 
-  private static final int FIRST_UNSAFE = 0x7f;
-  private static final int LAST_UNSAFE = 0x9f;
+  /** JSON escapes control characters below 0x20, but not these. */
+  private static final Pattern TERMINAL_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
 
   private LiveEventJson() {}
 
@@ -30,7 +31,9 @@ final class LiveEventJson {
   record Result(String runId, @JsonUnwrapped RunResult result) {}
 
   static String of(Object value) {
-    return withoutTerminalControls(Json.text(value));
+    return TERMINAL_CONTROL
+        .matcher(Json.text(value))
+        .replaceAll(control -> "\\\\u%04x".formatted((int) control.group().charAt(0)));
   }
 
   static String gap(Partition partition, long from, long to) {
@@ -68,29 +71,7 @@ final class LiveEventJson {
   private static LiveEvent event(
       long next, RunStateChange change, String name, Supplier<String> json, boolean ends) {
     long at = change.at().toEpochMilli();
-    return LiveEvent.counting(
-        StreamSources.JOURNAL, next, change.state().runId(), at, name, json, ends);
-  }
-
-  /** JSON escapes control characters below 0x20, but not these. */
-  private static String withoutTerminalControls(String json) {
-    if (json.chars().noneMatch(LiveEventJson::isUnsafe)) {
-      return json;
-    }
-    StringBuilder safe = new StringBuilder(json.length() + 16);
-    json.chars()
-        .forEach(
-            c -> {
-              if (isUnsafe(c)) {
-                safe.append("\\u%04x".formatted(c));
-              } else {
-                safe.append((char) c);
-              }
-            });
-    return safe.toString();
-  }
-
-  private static boolean isUnsafe(int c) {
-    return c >= FIRST_UNSAFE && c <= LAST_UNSAFE;
+    String runId = change.state().runId();
+    return new LiveEvent(StreamSources.JOURNAL, next, runId, at, name, json, ends, () -> true);
   }
 }

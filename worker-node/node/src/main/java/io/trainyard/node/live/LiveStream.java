@@ -7,11 +7,14 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams;
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.RecordLog;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +36,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveStream.class);
   private static final int DELIVERY_THREADS = 2;
   private static final int CATCH_UP_THREADS = 3;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final long RETRY_MILLIS = 500;
   private static final long POLL_MILLIS = 20;
 
@@ -46,7 +50,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   private final SubscriptionCatchUp catchUp;
   private final TelemetryTailReader tailReader;
   private final Counter stalled;
-  private final Map<String, Counter> declared;
+  private final Map<String, Counter> declared = new HashMap<>();
   private final Set<LiveSubscription> subscriptions = ConcurrentHashMap.newKeySet();
   private final Deque<PastEventReader> idleReaders = new ArrayDeque<>();
   private final ScheduledThreadPoolExecutor deliveryPool = pool("live-deliver", DELIVERY_THREADS);
@@ -73,16 +77,11 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     this.stalled = meters.counter(MetricNames.LIVE_STALLED);
     // Registered at the start, because Prometheus cannot see an increase of a counter that appears
     // with its first event.
-    this.declared =
-        Map.of(
-            LiveEventJson.GAP, declared(meters, LiveEventJson.GAP),
-            LiveEventJson.RESET, declared(meters, LiveEventJson.RESET));
+    for (String event : List.of(LiveEventJson.GAP, LiveEventJson.RESET)) {
+      declared.put(event, meters.counter(MetricNames.LIVE_DECLARED, MetricNames.EVENT, event));
+    }
     Gauge.builder(MetricNames.LIVE_STREAMS, subscriptions, Set::size).register(meters);
     states.listen(this::publishChange, recentChanges::addOldEnd);
-  }
-
-  private static Counter declared(MeterRegistry meters, String event) {
-    return meters.counter(MetricNames.LIVE_DECLARED, MetricNames.EVENT, event);
   }
 
   /**
@@ -122,8 +121,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
             scope, idCodec, resumed == null ? start : resumed, subscriber, this, limits);
     register(stream);
     if (lastEventId != null && resumed == null) {
-      String why = "The id belongs to another run or cluster; the stream starts again.";
-      stream.skipTo(start, LiveEventJson.RESET, LiveEventJson.of(new LiveEventJson.Reset(why)));
+      stream.reset(start, "The id belongs to another run or cluster; the stream starts again.");
     }
     stream.start();
     return stream;
@@ -230,24 +228,14 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     }
     tailReader.close();
     subscriptions.forEach(stream -> stream.fail("The node is shutting down."));
+
     catchUpPool.shutdown();
     deliveryPool.shutdown();
-    awaitEnd(catchUpPool);
-    awaitEnd(deliveryPool);
+    ExecutorShutdown.awaitOrInterrupt(catchUpPool, CLOSE_TIMEOUT);
+    ExecutorShutdown.awaitOrInterrupt(deliveryPool, CLOSE_TIMEOUT);
     synchronized (idleReaders) {
       idleReaders.forEach(PastEventReader::close);
       idleReaders.clear();
-    }
-  }
-
-  private static void awaitEnd(ScheduledThreadPoolExecutor pool) {
-    try {
-      if (!pool.awaitTermination(5, TimeUnit.SECONDS)) {
-        pool.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      pool.shutdownNow();
-      Thread.currentThread().interrupt();
     }
   }
 

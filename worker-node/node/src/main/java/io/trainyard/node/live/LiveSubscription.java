@@ -138,6 +138,10 @@ final class LiveSubscription implements Subscription {
     addEvent(eventName, json);
   }
 
+  void reset(StreamCursor start, String why) {
+    skipTo(start, LiveEventJson.RESET, LiveEventJson.of(new LiveEventJson.Reset(why)));
+  }
+
   /** Ends the stream after the queued events. */
   synchronized void finish(String why) {
     phase = Phase.FINISHED;

@@ -12,17 +12,8 @@ import java.util.Optional;
  * new events from the broadcaster. Thread-safe, but each subscription is for one thread at a time;
  * does not catch Kafka's exceptions.
  */
-final class SubscriptionCatchUp {
-  private final JournalRunStates states;
-  private final RecentStateChanges recentChanges;
-  private final LiveEventBroadcaster broadcaster;
-
-  SubscriptionCatchUp(
-      JournalRunStates states, RecentStateChanges recentChanges, LiveEventBroadcaster broadcaster) {
-    this.states = states;
-    this.recentChanges = recentChanges;
-    this.broadcaster = broadcaster;
-  }
+record SubscriptionCatchUp(
+    JournalRunStates states, RecentStateChanges recentChanges, LiveEventBroadcaster broadcaster) {
 
   enum Result {
     /** The subscription receives new events from now on, or has ended. */
@@ -62,13 +53,8 @@ final class SubscriptionCatchUp {
     StreamScope scope = stream.scope();
     AvailableRange range = reader.bounds(scope.sources());
     if (isBeyondEnd(scope, stream.cursor(), range.end())) {
-      startCursor(scope)
-          .ifPresent(
-              start -> {
-                String why = "The id is ahead of this cluster's records; the stream starts again.";
-                stream.skipTo(
-                    start, LiveEventJson.RESET, LiveEventJson.of(new LiveEventJson.Reset(why)));
-              });
+      String why = "The id is ahead of this cluster's records; the stream starts again.";
+      startCursor(scope).ifPresent(start -> stream.reset(start, why));
     }
     validateJournalOffset(stream);
     for (int source : scope.telemetrySources()) {

@@ -17,11 +17,7 @@ public record CurrentResources(WorkerRegistry registry, Encoders encoders)
 
   @Override
   public ClusterThreads threads() {
-    return ClusterThreads.of(
-        registry.all().stream()
-            .filter(registry::isUp)
-            .map(WorkerRegistry.ReceivedHeartbeat::heartbeat)
-            .toList());
+    return ClusterThreads.of(registry.up());
   }
 
   @Override

@@ -32,12 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares runs that are derived from another run: a retry, a continuation or a clone. Fails with
  * 409 if the parent's state does not allow it. Blocking; safe for use by any thread.
  */
-final class DerivedRuns {
-  private final Datasets datasets;
-
-  DerivedRuns(Datasets datasets) {
-    this.datasets = datasets;
-  }
+record DerivedRuns(Datasets datasets) {
 
   /** The same settings and the same starting point as the parent. */
   NewRun retry(Run parent, RunRegistry registry) {
@@ -79,7 +74,8 @@ final class DerivedRuns {
     ModelType model = changes.modelOr(parent.spec().model());
     TaskRequest request = changes.over(requestOf(parent, model));
     RunSpec spec = request.toSpec(model).derivedFrom(parent.spec());
-    return new NewRun(spec, new Lineage(parent.id(), Kind.CLONE), null, request.priority());
+    return new NewRun(
+        spec, spec.dataset(), new Lineage(parent.id(), Kind.CLONE), null, request.priority());
   }
 
   private NewRun newRun(
@@ -94,6 +90,7 @@ final class DerivedRuns {
             isTrial(parent) ? null : parent.spec().workers());
     return new NewRun(
         spec.derivedFrom(parent.spec()),
+        spec.dataset(),
         new Lineage(parent.id(), kind),
         startFrom,
         priorityOf(parent));

@@ -18,6 +18,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Score;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
@@ -27,22 +28,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, labels, copies and removes trained models. Blocking; safe for use by any thread. */
-public final class ModelService implements Models {
-  private final Journal journal;
-  private final Blobs blobs;
-  private final OnnxWriter onnx;
-
-  /** The stored model files. */
-  public interface Blobs {
-    /** Writes the file. Each part is verified before it is written. */
-    void copyTo(String id, OutputStream out) throws IOException;
-
-    void delete(String id);
-  }
+public record ModelService(
+    Journal journal, StoredFiles files, Consumer<String> deleteFile, OnnxWriter onnx)
+    implements Models {
 
   /** Converts stored models. */
   public interface OnnxWriter {
@@ -53,12 +46,6 @@ public final class ModelService implements Models {
 
     /** See {@link Models#writeWithoutItems}. */
     boolean writeWithoutItems(String modelId, OutputStream out) throws IOException;
-  }
-
-  public ModelService(Journal journal, Blobs blobs, OnnxWriter onnx) {
-    this.journal = journal;
-    this.blobs = blobs;
-    this.onnx = onnx;
   }
 
   @Override
@@ -82,7 +69,10 @@ public final class ModelService implements Models {
 
   @Override
   public void copyTo(String model, OutputStream out) throws IOException {
-    blobs.copyTo(modelIdOf(model), out);
+    String id = modelIdOf(model);
+    if (!files.copyTo(id, out)) {
+      throw fileMissing(id);
+    }
   }
 
   @Override
@@ -155,7 +145,7 @@ public final class ModelService implements Models {
     requireUnused(id);
     new RunRequestAppender(journal).append(new ModelRemoved(run.id(), id));
     if (runsWithModels().noneMatch(other -> other.hasModel(id))) {
-      blobs.delete(id);
+      deleteFile.accept(id);
     }
   }
 
@@ -186,6 +176,11 @@ public final class ModelService implements Models {
 
   private String modelIdOf(String model) {
     return ModelResolver.modelId(new ModelResolver(journal.registry()).runWithModel(model));
+  }
+
+  static TrainyardException fileMissing(String id) {
+    return new TrainyardException(
+        ErrorCode.MODEL_NOT_FOUND, "The file of model " + id + " is missing.");
   }
 
   private static RunResult resultOf(Run run) {

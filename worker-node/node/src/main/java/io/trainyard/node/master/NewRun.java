@@ -21,12 +21,8 @@ record NewRun(
     @Nullable Checkpoint startFrom,
     @Nullable Integer priority) {
 
-  NewRun(
-      RunSpec spec,
-      @Nullable Lineage parent,
-      @Nullable Checkpoint startFrom,
-      @Nullable Integer priority) {
-    this(spec, spec.dataset(), parent, startFrom, priority);
+  static NewRun of(RunSpec spec, @Nullable Integer priority) {
+    return new NewRun(spec, spec.dataset(), null, null, priority);
   }
 
   NewRun on(TrainingData data) {

@@ -6,14 +6,13 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import org.jspecify.annotations.Nullable;
 
 /** The errors of requests that concern a run. */
 final class RunErrors {
   private RunErrors() {}
 
   static TrainyardException of(ErrorCode code, String message, String runId) {
-    return of(code, message, runId, null);
+    return new TrainyardException(Problem.of(code, message, null, runId), null);
   }
 
   /** The id of the run is also the detail of the sentence. */
@@ -28,18 +27,10 @@ final class RunErrors {
   }
 
   static TrainyardException outcomeUnknown(String runId, Throwable cause) {
-    return of(
-        ErrorCode.OUTCOME_UNKNOWN,
-        "The journal did not acknowledge in time, so the outcome is unknown: ask again with the same"
-            + " Idempotency-Key, or look for run "
-            + runId
-            + ".",
-        runId,
-        cause);
-  }
-
-  private static TrainyardException of(
-      ErrorCode code, String message, String runId, @Nullable Throwable cause) {
-    return new TrainyardException(Problem.of(code, message, null, runId), cause);
+    String message =
+        "The journal did not acknowledge in time, so the outcome is unknown: ask again with the same Idempotency-Key, or look for run %s."
+            .formatted(runId);
+    return new TrainyardException(
+        Problem.of(ErrorCode.OUTCOME_UNKNOWN, message, null, runId), cause);
   }
 }

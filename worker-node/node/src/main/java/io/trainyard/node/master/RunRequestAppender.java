@@ -12,12 +12,7 @@ import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.RunRegistry;
 
 /** Appends users' requests and returns the result. Blocking; safe for use by any thread. */
-final class RunRequestAppender {
-  private final Journal journal;
-
-  RunRequestAppender(Journal journal) {
-    this.journal = journal;
-  }
+record RunRequestAppender(Journal journal) {
 
   /**
    * Appends a request and returns the run registry that contains it.

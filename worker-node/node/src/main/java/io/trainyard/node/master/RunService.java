@@ -45,19 +45,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Shows runs and appends users' requests. Blocking; safe for use by any thread. */
-public final class RunService implements Runs {
+public record RunService(
+    Journal journal,
+    SubmissionService submissions,
+    WorkerRegistry workers,
+    WaitReasons waitReasons,
+    History history,
+    ModelService models)
+    implements Runs {
   private static final Logger LOG = LoggerFactory.getLogger(RunService.class);
 
   /** How many log lines are returned with a run that failed in all of its attempts. */
   private static final int MAX_LAST_LINES = 200;
-
-  private final Journal journal;
-  private final RunRequestAppender requests;
-  private final SubmissionService submissions;
-  private final WorkerRegistry workers;
-  private final WaitReasons waitReasons;
-  private final History history;
-  private final ModelService models;
 
   /** The stored metrics and log lines of runs, which outlive Kafka's retention. */
   public interface History {
@@ -71,22 +70,6 @@ public final class RunService implements Runs {
     List<LogLine> lastLines(Run run, int attempt, int limit);
 
     void remove(String runId);
-  }
-
-  public RunService(
-      Journal journal,
-      SubmissionService submissions,
-      WorkerRegistry workers,
-      WaitReasons waitReasons,
-      History history,
-      ModelService models) {
-    this.journal = journal;
-    this.requests = new RunRequestAppender(journal);
-    this.submissions = submissions;
-    this.workers = workers;
-    this.waitReasons = waitReasons;
-    this.history = history;
-    this.models = models;
   }
 
   @Override
@@ -182,7 +165,9 @@ public final class RunService implements Runs {
   private RunRegistry append(String runId, SteerRequest request, RunRegistry before) {
     RunRegistry registry = before;
     for (var change : request.values().entrySet()) {
-      registry = requests.append(new SteerRequested(runId, change.getKey(), change.getValue()));
+      registry =
+          new RunRequestAppender(journal)
+              .append(new SteerRequested(runId, change.getKey(), change.getValue()));
     }
     return registry;
   }
@@ -225,7 +210,7 @@ public final class RunService implements Runs {
     if (run.hasModel()) {
       models.removeModelOf(run);
     }
-    requests.append(new Removed(runId));
+    new RunRequestAppender(journal).append(new Removed(runId));
     history.remove(runId);
   }
 
@@ -267,7 +252,7 @@ public final class RunService implements Runs {
   }
 
   private RunView append(RunEvent event) {
-    return view(requests.append(event), event.runId());
+    return view(new RunRequestAppender(journal).append(event), event.runId());
   }
 
   private static Run requireRun(RunRegistry registry, String runId) {

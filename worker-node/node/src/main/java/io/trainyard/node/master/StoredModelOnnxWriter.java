@@ -1,7 +1,6 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.model.ModelFile;
@@ -10,35 +9,21 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ModelWithoutItems;
 import io.trainyard.engine.onnx.ModelWithEncoder;
 import io.trainyard.engine.onnx.OnnxPackage;
+import io.trainyard.node.cache.StoredFiles;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts stored models to ONNX, with their parameters in temporary files, so that a large model
  * takes no memory. Blocking; safe for use by any thread.
+ *
+ * @param preparations finds out how a model's items are made, also if its file does not say it
  */
-public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
-  private final ModelService.Blobs blobs;
-  private final Function<ModelProvenance, Preparation> preparations;
-  private final WeightsSource weights;
-
-  /**
-   * Creates the writer.
-   *
-   * @param preparations finds out how a model's items are made, also if its file does not say it
-   */
-  public StoredModelOnnxWriter(
-      ModelService.Blobs blobs,
-      Function<ModelProvenance, Preparation> preparations,
-      WeightsSource weights) {
-    this.blobs = blobs;
-    this.preparations = preparations;
-    this.weights = weights;
-  }
+public record StoredModelOnnxWriter(
+    StoredFiles files, Function<ModelProvenance, Preparation> preparations, WeightsSource weights)
+    implements ModelService.OnnxWriter {
 
   @Override
   public void write(String modelId, @Nullable Double threshold, OutputStream out)
@@ -71,20 +56,7 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
     return withFile(modelId, file -> ModelWithoutItems.write(file, modelId, out));
   }
 
-  @FunctionalInterface
-  private interface FileUse<T> {
-    T apply(Path file) throws IOException;
-  }
-
-  private <T> T withFile(String modelId, FileUse<T> use) throws IOException {
-    Path copy = Files.createTempFile("trainyard-model", ".zip");
-    try {
-      try (OutputStream file = Files.newOutputStream(copy)) {
-        blobs.copyTo(modelId, file);
-      }
-      return use.apply(copy);
-    } finally {
-      PatientFiles.delete(copy);
-    }
+  private <T> T withFile(String modelId, StoredFiles.FileUse<T> use) throws IOException {
+    return files.withCopy(modelId, use).orElseThrow(() -> ModelService.fileMissing(modelId));
   }
 }

@@ -195,7 +195,7 @@ public final class SubmissionService {
     Optional<TrainingData> known = datasets.find(request.datasetOrDefault(), needsDefaults);
     RunSpec fitted =
         settings.complete(model, request, GivenSettings.of(request), known.orElse(null));
-    return checked(new NewRun(fitted, null, null, request.priority()), known);
+    return checked(NewRun.of(fitted, request.priority()), known);
   }
 
   private static NewRun checked(NewRun run, Optional<TrainingData> known) {

@@ -1,7 +1,5 @@
 package io.trainyard.node.master;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.token.NewToken;
@@ -9,16 +7,14 @@ import io.trainyard.contract.token.TokenList;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
 import io.trainyard.node.service.Tokens;
+import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.table.TokenStore;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +83,7 @@ public final class TokenService implements Tokens {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     String secret = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    String hash = hash(secret);
+    String hash = Checksums.sha256OfText(secret);
     TokenView token =
         new TokenView(
             hash.substring(0, ID_LENGTH),
@@ -158,16 +154,7 @@ public final class TokenService implements Tokens {
       throw new TrainyardException(
           ErrorCode.NOT_READY, "The master has not read the tokens yet; try again in a moment.");
     }
-    String hash = hash(secret);
+    String hash = Checksums.sha256OfText(secret);
     return revoked.contains(hash) ? Optional.empty() : Optional.ofNullable(known.get(hash));
-  }
-
-  private static String hash(String secret) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

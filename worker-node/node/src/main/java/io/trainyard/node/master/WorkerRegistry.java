@@ -89,6 +89,11 @@ public final class WorkerRegistry {
     return List.copyOf(newest.values());
   }
 
+  /** The last heartbeats of the workers that are up. */
+  public List<Heartbeat.OfWorker> up() {
+    return all().stream().filter(this::isUp).map(ReceivedHeartbeat::heartbeat).toList();
+  }
+
   /** Whether the worker's heartbeats are recent, and its process has not ended. */
   public boolean isUp(ReceivedHeartbeat last) {
     return age(last) < HEARTBEAT_TIMEOUT.toNanos() && !hasExited(last.heartbeat().owner());
@@ -105,11 +110,7 @@ public final class WorkerRegistry {
 
   /** The number of partitions of the tasks topic. An administrator may have added some. */
   public int taskPartitions() {
-    int read =
-        newest.values().stream()
-            .filter(this::isUp)
-            .mapToInt(last -> last.heartbeat().partitions().size())
-            .sum();
+    int read = up().stream().mapToInt(worker -> worker.partitions().size()).sum();
     return Math.max(Topics.TASKS.partitions(), read);
   }
 
@@ -124,9 +125,8 @@ public final class WorkerRegistry {
   /** The runs that workers without a run of their own help to train, by worker id. */
   Map<String, String> helpedRuns() {
     Map<String, String> helped = new HashMap<>();
-    newest.values().stream()
-        .filter(this::isUp)
-        .flatMap(last -> last.heartbeat().runs().stream())
+    up().stream()
+        .flatMap(worker -> worker.runs().stream())
         .forEach(
             run -> {
               if (run.workers() != null) {

@@ -15,22 +15,13 @@ import java.util.Comparator;
 import java.util.Map;
 
 /** Lists the workers, from their heartbeats. Safe for use by any thread. */
-public final class WorkerService implements Workers {
-  private final Journal journal;
-  private final WorkerRegistry registry;
-  private final MasterCore core;
-
-  public WorkerService(Journal journal, MasterCore core) {
-    this.journal = journal;
-    this.registry = core.workers();
-    this.core = core;
-  }
+public record WorkerService(Journal journal, MasterCore core) implements Workers {
 
   @Override
   public WorkerList list() {
-    Map<String, String> helpedRuns = registry.helpedRuns();
+    Map<String, String> helpedRuns = core.workers().helpedRuns();
     return new WorkerList(
-        registry.all().stream()
+        core.workers().all().stream()
             .map(last -> view(last, helpedRuns))
             .sorted(Comparator.comparing(WorkerView::workerId))
             .toList());
@@ -46,7 +37,7 @@ public final class WorkerService implements Workers {
     }
     core.onWorkerExit(workerId, exit.pid());
     if (Boolean.TRUE.equals(exit.forGood()) && process.pid() == exit.pid()) {
-      registry.forget(workerId, process.incarnation());
+      core.workers().forget(workerId, process.incarnation());
     }
   }
 
@@ -54,7 +45,7 @@ public final class WorkerService implements Workers {
     Heartbeat.OfWorker heartbeat = last.heartbeat();
     boolean trains = !heartbeat.runs().isEmpty();
     return new WorkerView(
-        registry.isUp(last) ? "UP" : "LOST",
+        core.workers().isUp(last) ? "UP" : "LOST",
         heartbeat.owner().workerId(),
         heartbeat.address(),
         heartbeat.device(),

@@ -17,19 +17,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the journal once from its beginning with its own reader. Blocks the calling thread. */
-public final class AuditJournalReader {
+public record AuditJournalReader(RecordLog log, LongSupplier nanos) {
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** How long to wait for the next record. */
   private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(30);
-
-  private final RecordLog log;
-  private final LongSupplier nanos;
-
-  public AuditJournalReader(RecordLog log, LongSupplier nanos) {
-    this.log = log;
-    this.nanos = nanos;
-  }
 
   /** Receives all records in the journal's order. */
   public interface Listener {

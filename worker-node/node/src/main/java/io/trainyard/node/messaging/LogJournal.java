@@ -7,11 +7,16 @@ import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.Reading;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The journal in its partition of the log. Appends have their own thread, as has the reader. */
 public final class LogJournal implements Journal, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogJournal.class);
+  private static final long BOOKMARK_TIMEOUT_SECONDS = 4;
   private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(8);
 
   /** Without a majority of brokers, a send can stay undecided beyond its delivery timeout. */
@@ -20,13 +25,11 @@ public final class LogJournal implements Journal, AutoCloseable {
   private final RecordSender sender;
   private final JournalReader reader;
   private final RecordLog log;
-  private final WorkerStartOffset workerStart;
 
   public LogJournal(RecordLog log) {
     this.log = log;
     this.sender = new RecordSender(log, "journal", DELIVERY_TIMEOUT);
     this.reader = new JournalReader(log.reader("journal-read", Reading.REPLAY_AND_FOLLOW));
-    this.workerStart = new WorkerStartOffset(log);
   }
 
   /** Replays the journal to its current end, then applies new events as they arrive. */
@@ -39,14 +42,29 @@ public final class LogJournal implements Journal, AutoCloseable {
    * workers that have started before. So workers start equally fast after any number of runs.
    */
   public CompletableFuture<RunRegistry> startForWorker() {
-    return workerStart.read().thenCompose(reader::start);
+    return log.bookmarks(RecordLog.WORKER_START_GROUP)
+        .orTimeout(BOOKMARK_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .thenApply(saved -> saved.getOrDefault(Partition.JOURNAL, 0L))
+        .exceptionally(
+            failure -> {
+              LOG.atDebug().setCause(failure).log("The start offset of workers is unknown");
+              return 0L;
+            })
+        .thenCompose(reader::start);
   }
 
-  /** Saves where workers that start later begin to read. Never fails. */
+  /** Saves where new workers begin to read. Never fails: an outdated offset is only too early. */
   public CompletableFuture<Void> saveWorkerStart() {
-    return needsUpgrade()
-        ? CompletableFuture.completedFuture(null)
-        : workerStart.save(registry().firstNeededOffset());
+    if (needsUpgrade()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    long offset = registry().firstNeededOffset();
+    return log.saveBookmarks(RecordLog.WORKER_START_GROUP, Map.of(Partition.JOURNAL, offset))
+        .exceptionally(
+            failure -> {
+              LOG.atDebug().setCause(failure).log("The start offset of workers was not saved");
+              return null;
+            });
   }
 
   /** The offset from which on this node knows all state changes of runs. */

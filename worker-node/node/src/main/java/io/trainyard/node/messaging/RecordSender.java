@@ -1,5 +1,6 @@
 package io.trainyard.node.messaging;
 
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +45,7 @@ public final class RecordSender implements AutoCloseable {
   /** The last records, such as a worker's farewell, reach the writer first. */
   @Override
   public void close() {
-    thread.shutdown();
-    try {
-      var unused = thread.awaitTermination(CLOSE_TIMEOUT.toMillis() / 4, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    var unused = ExecutorShutdown.await(thread, CLOSE_TIMEOUT.dividedBy(4));
     writer.close(CLOSE_TIMEOUT);
   }
 }

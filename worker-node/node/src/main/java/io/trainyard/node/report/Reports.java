@@ -11,12 +11,11 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.Models;
+import io.trainyard.node.service.NotFound;
 import io.trainyard.node.service.Runs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the reports of runs. Blocking; thread-safe; failures are TrainyardExceptions.
@@ -38,8 +37,11 @@ public record Reports(
     }
     String id = run.datasetId();
     DatasetView dataset =
-        id == null ? null : unless(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(id));
-    ModelView model = unless(ErrorCode.MODEL_NOT_FOUND, () -> models.find(run.runId()));
+        id == null
+            ? null
+            : NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(id)).orElse(null);
+    ModelView model =
+        NotFound.asEmpty(ErrorCode.MODEL_NOT_FOUND, () -> models.find(run.runId())).orElse(null);
     Assessment assessment =
         model == null
             ? Assessment.of(result, dataset == null ? List.of() : dataset.labels())
@@ -57,16 +59,5 @@ public record Reports(
               }
             });
     return epochs;
-  }
-
-  private static <T> @Nullable T unless(ErrorCode removed, Supplier<T> lookup) {
-    try {
-      return lookup.get();
-    } catch (TrainyardException e) {
-      if (e.code() != removed) {
-        throw e;
-      }
-      return null;
-    }
   }
 }

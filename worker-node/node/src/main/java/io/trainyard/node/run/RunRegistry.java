@@ -64,6 +64,16 @@ public record RunRegistry(
     return Optional.ofNullable(runs.get(runId));
   }
 
+  /** The runs with an open or owned attempt. */
+  public Stream<Run> dispatchedRuns() {
+    return dispatched.stream().flatMap(runId -> find(runId).stream());
+  }
+
+  /** The runs of a search's trials, without those that were removed. */
+  public Stream<Run> trialRuns(Search search) {
+    return search.trials().stream().flatMap(trial -> find(trial.runId()).stream());
+  }
+
   /** Whether a run has this id or had it before it was removed. */
   public boolean isIdTaken(String runId) {
     return runs.containsKey(runId) || removed.contains(runId);

@@ -77,7 +77,7 @@ final class SearchRules {
 
   private static Transition end(
       RunRegistry registry, Search search, SearchEnded event, Instant at) {
-    if (search.hasNextTrial() || !haveEnded(registry, search)) {
+    if (search.hasNextTrial() || !registry.trialRuns(search).allMatch(Run::hasEnded)) {
       return Transition.ignored(registry, "not all trials have ended");
     }
     RunRegistry next = registry.with(search.ended(new Search.End(event, at)));
@@ -98,12 +98,6 @@ final class SearchRules {
       next = next.find(trial.runId()).map(Run::withoutTrial).map(next::with).orElse(next);
     }
     return Transition.counted(next.with(next.searches().without(search)));
-  }
-
-  private static boolean haveEnded(RunRegistry registry, Search search) {
-    return search.trials().stream()
-        .flatMap(trial -> registry.find(trial.runId()).stream())
-        .allMatch(Run::hasEnded);
   }
 
   /** Why the search does not accept this trial now; empty if it does. */

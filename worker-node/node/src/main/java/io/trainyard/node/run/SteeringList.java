@@ -5,7 +5,6 @@ import io.trainyard.contract.run.Steering;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -46,24 +45,18 @@ public record SteeringList(PVector<Steering> requests) {
     return requests.stream()
         .filter(
             steering ->
-                isLatest(steering) || (steering.applied() && pendingOfSameKey(steering).isEmpty()))
+                isLatest(steering) || (steering.applied() && pending(steering.key()).isEmpty()))
         .toList();
   }
 
   /** The latest request for a hyperparameter, pending or applied. */
   public Optional<Steering> latest(SteerKey key) {
-    return of(key).reduce((earlier, later) -> later);
-  }
-
-  private Stream<Steering> of(SteerKey key) {
-    return requests.stream().filter(steering -> steering.key() == key);
+    return requests.stream()
+        .filter(steering -> steering.key() == key)
+        .reduce((earlier, later) -> later);
   }
 
   private boolean isLatest(Steering steering) {
     return latest(steering.key()).filter(steering::equals).isPresent();
-  }
-
-  private Optional<Steering> pendingOfSameKey(Steering steering) {
-    return pending(steering.key());
   }
 }

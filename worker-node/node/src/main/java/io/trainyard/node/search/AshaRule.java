@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides which trials ASHA (asynchronous successive halving) stops early. After a ninth and after
- * a third of the epochs, a trial continues only if it is among the best third of those that have
- * come this far before it. So no trial waits for others.
+ * Decides which trials ASHA (asynchronous successive halving; Li et al., 2020) stops early. After a
+ * ninth and after a third of the epochs, a trial continues only if it is among the best third of
+ * those that have come this far before it. So no trial waits for others.
  */
 final class AshaRule {
   /** One trial of this number continues, and each rung has this many times more epochs. */

@@ -1,8 +1,7 @@
 package io.trainyard.node.search;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.trainyard.store.blob.Checksums;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
@@ -21,15 +20,11 @@ public final class RunIds {
 
   /** The same key leads to the same id on every master. */
   public static String ofKey(String key) {
-    return hash(key.getBytes(StandardCharsets.UTF_8)).substring(0, 2 * ID_BYTES);
+    return Checksums.sha256OfText(key).substring(0, 2 * ID_BYTES);
   }
 
   /** The SHA-256 of the bytes in hex. */
   public static String hash(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Checksums.sha256(ByteBuffer.wrap(bytes));
   }
 }

@@ -62,9 +62,6 @@ final class SearchReasons {
   }
 
   private static List<Run> active(Search search, RunRegistry registry) {
-    return search.trials().stream()
-        .flatMap(trial -> registry.find(trial.runId()).stream())
-        .filter(run -> !run.hasEnded())
-        .toList();
+    return registry.trialRuns(search).filter(run -> !run.hasEnded()).toList();
   }
 }

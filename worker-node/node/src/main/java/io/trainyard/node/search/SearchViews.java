@@ -4,7 +4,6 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Score;
@@ -191,13 +190,8 @@ public final class SearchViews {
     for (String name : search.spec().space().keySet()) {
       HyperparameterDefinition<?> known = HyperparameterCatalog.find(name).orElseThrow();
       Hyperparameters settings = run.spec().hyperparameters();
-      values.put(known.key(), value(known, settings, run.spec().model()));
+      values.put(known.key(), settings.get(known, run.spec().model()));
     }
     return values;
-  }
-
-  private static <T> Object value(
-      HyperparameterDefinition<T> known, Hyperparameters all, ModelType model) {
-    return all.get(known, model);
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What follows from the state of a search for its trials: pausing, cancelling, finishing and ASHA's
@@ -88,11 +89,8 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
         .map(run -> new ActiveTrial(trial, run));
   }
 
-  private interface Rule {
-    Optional<JournalEvent> apply(ActiveTrial trial);
-  }
-
-  private static List<JournalEvent> requests(List<ActiveTrial> active, Rule rule) {
+  private static List<JournalEvent> requests(
+      List<ActiveTrial> active, Function<ActiveTrial, Optional<JournalEvent>> rule) {
     return active.stream()
         .filter(trial -> !trial.hasIntent(Intent.CANCEL))
         .flatMap(trial -> rule.apply(trial).stream())

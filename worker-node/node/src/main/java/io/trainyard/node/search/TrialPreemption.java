@@ -22,8 +22,7 @@ final class TrialPreemption {
    * @param unassigned slots without a run, which these runs get first
    */
   static List<RunEvent> events(RunRegistry registry, List<Run> waiting, int unassigned) {
-    List<Run> dispatched =
-        registry.dispatched().stream().flatMap(id -> registry.find(id).stream()).toList();
+    List<Run> dispatched = registry.dispatchedRuns().toList();
     long stopping = dispatched.stream().filter(run -> !isWanted(run)).count();
     Iterator<Run> trials =
         dispatched.stream()

@@ -4,7 +4,6 @@ import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.search.Trial;
-import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.Search;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Chooses the trials that start or continue on free workers. */
 final class TrialStarts {
@@ -42,11 +40,10 @@ final class TrialStarts {
   }
 
   private static long countOnWorkers(RunRegistry registry, Search search) {
-    return runs(registry, search).filter(run -> registry.dispatched().contains(run.id())).count();
-  }
-
-  private static Stream<Run> runs(RunRegistry registry, Search search) {
-    return search.trials().stream().flatMap(trial -> registry.find(trial.runId()).stream());
+    return registry
+        .trialRuns(search)
+        .filter(run -> registry.dispatched().contains(run.id()))
+        .count();
   }
 
   /** Trials that have begun go on before new ones start. */
@@ -54,7 +51,8 @@ final class TrialStarts {
     if (search.phase() != Phase.RUNNING && search.phase() != Phase.FINISHING) {
       return Optional.empty();
     }
-    return runs(registry, search)
+    return registry
+        .trialRuns(search)
         .filter(run -> run.phase() instanceof RunPhase.Paused && run.isPausedBySearch())
         .findFirst()
         .<RunEvent>map(run -> new ResumeRequested(run.id(), "a worker is free"))

@@ -79,16 +79,21 @@ public interface Predictor {
     Optional<ReadItem> next() throws IOException;
   }
 
-  /** An item that can be converted when its turn has come. */
-  interface ReadItem {
-    /** The name of its file, or its number from 1. */
-    String name();
+  /**
+   * An item that can be converted when its turn has come.
+   *
+   * @param name of its file, or its number from 1
+   * @param bytes about how much memory its input takes; 0 if it is on disk
+   */
+  record ReadItem(String name, long bytes, ItemSource source) {
+    public Item content() throws IOException {
+      return source.read();
+    }
+  }
 
-    /** About how much memory its input takes; 0 if it is on disk. */
-    long bytes();
-
-    /** Any thread may call it. Throws a TrainyardException if this single item is not valid. */
-    Item content() throws IOException;
+  /** Any thread may call it. Throws a TrainyardException if this single item is not valid. */
+  interface ItemSource {
+    Item read() throws IOException;
   }
 
   /** Receives the predictions for many items in their order. */

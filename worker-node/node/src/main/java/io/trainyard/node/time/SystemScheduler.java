@@ -1,5 +1,6 @@
 package io.trainyard.node.time;
 
+import io.trainyard.store.NamedThreads;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,12 +17,7 @@ public final class SystemScheduler implements MonotonicTimer, AutoCloseable {
 
   public SystemScheduler(String threadName) {
     this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread made = new Thread(task, threadName);
-              made.setDaemon(true);
-              return made;
-            });
+        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon(threadName, task));
   }
 
   @Override

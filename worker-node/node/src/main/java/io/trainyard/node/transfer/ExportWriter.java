@@ -2,6 +2,7 @@ package io.trainyard.node.transfer;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.transfer.ExportIndex;
+import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,23 +31,17 @@ final class ExportWriter {
     this.zip = new ZipOutputStream(to);
   }
 
-  /** Writes the content of an entry. */
-  @FunctionalInterface
-  interface Content {
-    void writeTo(OutputStream out) throws IOException;
-  }
-
   /** Adds an entry unless one with this name exists. */
-  void add(String name, Content content) throws IOException {
+  void add(String name, BlobContent content) throws IOException {
     add(name, Deflater.BEST_SPEED, content);
   }
 
   /** Like {@link #add}, for content that compression would not make smaller. */
-  void addUncompressed(String name, Content content) throws IOException {
+  void addUncompressed(String name, BlobContent content) throws IOException {
     add(name, Deflater.NO_COMPRESSION, content);
   }
 
-  private void add(String name, int level, Content content) throws IOException {
+  private void add(String name, int level, BlobContent content) throws IOException {
     if (entries.containsKey(name)) {
       return;
     }

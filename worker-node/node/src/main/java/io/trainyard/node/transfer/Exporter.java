@@ -49,11 +49,8 @@ import org.jspecify.annotations.Nullable;
  * Exports finished runs with their models and encoders, and datasets. Holds one chunk or one page
  * of metrics in memory, whatever the size. Blocking; safe for use by any thread.
  */
-public final class Exporter {
-  private final Supplier<RunRegistry> registry;
-  private final ExportSource source;
-  private final Cluster cluster;
-  private final Clock clock;
+public record Exporter(
+    Supplier<RunRegistry> registry, ExportSource source, Cluster cluster, Clock clock) {
 
   /** Reads the data to export. */
   public interface ExportSource {
@@ -78,14 +75,6 @@ public final class Exporter {
 
   /** The exporting cluster: the id of its journal and the version of its program. */
   public record Cluster(String id, String version) {}
-
-  public Exporter(
-      Supplier<RunRegistry> registry, ExportSource source, Cluster cluster, Clock clock) {
-    this.registry = registry;
-    this.source = source;
-    this.cluster = cluster;
-    this.clock = clock;
-  }
 
   /** Writes an export and keeps the stream open. Writes nothing for an invalid request. */
   public void write(ExportRequest request, OutputStream out) throws IOException {

@@ -25,8 +25,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -42,13 +40,6 @@ public final class Importer {
 
   private final Journal journal;
   private final ImportDestination destination;
-
-  /**
-   * Held from the first write for a run until its event in the journal. An import that fails
-   * deletes what it stored, which must not be what another import of the same file stores at the
-   * same time.
-   */
-  private final Lock importLock = new ReentrantLock();
 
   public Importer(Journal journal, ImportDestination destination) {
     this.journal = journal;
@@ -103,13 +94,14 @@ public final class Importer {
     }
   }
 
-  private ImportedRun importRun(RunImporter runImporter, EndedRun run) throws IOException {
-    importLock.lock();
-    try {
-      return runImporter.importRun(run);
-    } finally {
-      importLock.unlock();
-    }
+  /**
+   * One at a time, from the first write for a run until its event in the journal. An import that
+   * fails deletes what it stored, which must not be what another import of the same file stores at
+   * the same time.
+   */
+  private synchronized ImportedRun importRun(RunImporter runImporter, EndedRun run)
+      throws IOException {
+    return runImporter.importRun(run);
   }
 
   /** A checked run. The rest is read again later, as it may not fit in memory. */

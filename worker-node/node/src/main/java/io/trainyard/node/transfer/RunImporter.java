@@ -18,7 +18,6 @@ import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -91,9 +90,7 @@ final class RunImporter {
         return new ImportId(id, true);
       }
       String text = view.runId() + "/" + view.submittedAt() + "/" + i;
-      id =
-          Checksums.sha256(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))
-              .substring(0, ID_LENGTH);
+      id = Checksums.sha256OfText(text).substring(0, ID_LENGTH);
     }
     return new ImportId(id, false);
   }

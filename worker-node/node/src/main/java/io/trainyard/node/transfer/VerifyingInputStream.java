@@ -3,7 +3,6 @@ package io.trainyard.node.transfer;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.store.blob.Checksums;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,13 +10,16 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /** Checks size and hash of an entry while it is read. Used by one thread. */
-final class VerifyingInputStream extends FilterInputStream {
+final class VerifyingInputStream extends InputStream {
+  /** Never closed here: parsers close their input early, but the hash needs the rest. */
+  private final InputStream in;
+
   private final ExportIndex.Entry expected;
   private final MessageDigest digest = Checksums.sha256();
   private long count;
 
   VerifyingInputStream(InputStream in, ExportIndex.Entry expected) {
-    super(in);
+    this.in = in;
     this.expected = expected;
   }
 
@@ -29,7 +31,7 @@ final class VerifyingInputStream extends FilterInputStream {
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
-    int read = super.read(into, offset, length);
+    int read = in.read(into, offset, length);
     if (read > 0) {
       count += read;
       digest.update(into, offset, read);
@@ -39,21 +41,6 @@ final class VerifyingInputStream extends FilterInputStream {
     }
     return read;
   }
-
-  /** Reads the skipped bytes, as they belong to the hash. */
-  @Override
-  public long skip(long bytes) throws IOException {
-    return readNBytes((int) Math.min(bytes, 1 << 13)).length;
-  }
-
-  @Override
-  public boolean markSupported() {
-    return false;
-  }
-
-  /** Does nothing: parsers close their input early, but the hash needs the rest. */
-  @Override
-  public void close() {}
 
   /** Reads the rest; throws if size or hash differ from the index. */
   void finish() throws IOException {

@@ -3,18 +3,13 @@ package io.trainyard.node.weights;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,14 +28,8 @@ record WeightsFolder(Path path) {
 
   /** Whether a file has exactly the pinned bytes. */
   static boolean matches(WeightsFile file, Path candidate) throws IOException {
-    if (Files.size(candidate) != file.bytes()) {
-      return false;
-    }
-    MessageDigest digest = Checksums.sha256();
-    try (InputStream in = Files.newInputStream(candidate)) {
-      in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    }
-    return HexFormat.of().formatHex(digest.digest()).equals(file.sha256());
+    return Files.size(candidate) == file.bytes()
+        && Checksums.sha256OfFile(candidate).equals(file.sha256());
   }
 
   Optional<Path> find(WeightsFile file) throws IOException {

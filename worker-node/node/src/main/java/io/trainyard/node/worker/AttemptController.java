@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Started;
@@ -14,6 +15,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.SteeringList;
 import io.trainyard.node.worker.WorkerDependencies.ProcessExit;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +39,7 @@ final class AttemptController implements TrainingSessionListener {
   private static final Logger LOG = LoggerFactory.getLogger(AttemptController.class);
 
   private final AttemptOwnership ownership;
-  private final JournalEventAppender appender;
-  private final JournalAvailability availability;
-  private final WorkerExecutor executor;
+  private final WorkerContext context;
   private final ProcessExit processExit;
   private final Runnable onEnd;
   private final TerminalEvents terminalEvents;
@@ -56,9 +56,7 @@ final class AttemptController implements TrainingSessionListener {
   /** Starts the training. */
   AttemptController(
       WorkerContext context, AttemptSpec attemptSpec, AttemptOwnership ownership, Runnable onEnd) {
-    this.availability = context.availability();
-    this.appender = context.appender();
-    this.executor = context.executor();
+    this.context = context;
     this.processExit = context.dependencies().processExit();
     this.ownership = ownership;
     this.onEnd = onEnd;
@@ -104,11 +102,11 @@ final class AttemptController implements TrainingSessionListener {
       case PAUSE -> session.saveAndStop();
       case SHUTDOWN -> {
         session.saveAndStop();
-        executor.schedule(SAVE_TIMEOUT, session::stop);
+        context.executor().schedule(SAVE_TIMEOUT, session::stop);
       }
       case CANCEL, SUPERSEDED -> {
         session.stop();
-        executor.schedule(STOP_TIMEOUT, () -> enforceStop(reason));
+        context.executor().schedule(STOP_TIMEOUT, () -> enforceStop(reason));
       }
     }
   }
@@ -163,18 +161,18 @@ final class AttemptController implements TrainingSessionListener {
     terminalEventAppended = true;
     log(Level.ERROR, "the training hangs; handing over the run and ending the process: " + why);
     HandedOver event = terminalEvents.handedOver(why, session.progress().iteration());
-    appender.append(event, ownership::isOwner, registry -> processExit.exit(why));
-    executor.schedule(TERMINAL_EVENT_TIMEOUT, () -> processExit.exit(why));
+    context.appender().append(event, ownership::isOwner, registry -> processExit.exit(why));
+    context.executor().schedule(TERMINAL_EVENT_TIMEOUT, () -> processExit.exit(why));
   }
 
   @Override
   public boolean mayTrain() {
-    return !availability.mustSuspend(executor.nanoTime());
+    return !context.availability().mustSuspend(context.executor().nanoTime());
   }
 
   @Override
   public void ready(TrainingStart start) {
-    executor.execute(() -> appendStarted(start));
+    context.executor().execute(() -> appendStarted(start));
   }
 
   private void appendStarted(TrainingStart start) {
@@ -189,61 +187,57 @@ final class AttemptController implements TrainingSessionListener {
             start.resumedFrom(),
             start.metrics(),
             start.logs());
-    appender.append(
-        event,
-        ownership::isUnstarted,
-        registry -> {
-          if (ownership.isOwner(registry)) {
-            started = true;
-            session.begin();
-          } else {
-            stop(StopReason.SUPERSEDED);
-          }
-        });
+    context
+        .appender()
+        .append(
+            event,
+            ownership::isUnstarted,
+            registry -> {
+              if (ownership.isOwner(registry)) {
+                started = true;
+                session.begin();
+              } else {
+                stop(StopReason.SUPERSEDED);
+              }
+            });
   }
 
   @Override
   public void steeringApplied(long request, long iteration) {
-    executor.execute(
-        () ->
-            appender.append(
-                new SteerApplied(
-                    ownership.runId(), ownership.attempt(), ownership.owner(), request, iteration),
-                registry -> ownership.isSteeringPending(registry, request),
-                registry -> {}));
+    report(
+        new SteerApplied(
+            ownership.runId(), ownership.attempt(), ownership.owner(), request, iteration),
+        registry -> ownership.isSteeringPending(registry, request));
   }
 
   @Override
   public void epochValidated(int epoch, Score score, double loss) {
-    executor.execute(
-        () ->
-            appender.append(
-                new TrialReported(
-                    ownership.runId(),
-                    ownership.attempt(),
-                    ownership.owner(),
-                    epoch,
-                    score.accuracyOrZero(),
-                    loss,
-                    Score.errorOf(score)),
-                registry -> ownership.isReportWanted(registry, epoch),
-                registry -> {}));
+    report(
+        new TrialReported(
+            ownership.runId(),
+            ownership.attempt(),
+            ownership.owner(),
+            epoch,
+            score.accuracyOrZero(),
+            loss,
+            Score.errorOf(score)),
+        registry -> ownership.isReportWanted(registry, epoch));
   }
 
   @Override
   public void checkpointSaved(Checkpoint checkpoint) {
-    executor.execute(
-        () ->
-            appender.append(
-                new CheckpointSaved(
-                    ownership.runId(), ownership.attempt(), ownership.owner(), checkpoint),
-                registry -> ownership.wouldAdvance(registry, checkpoint.iteration()),
-                registry -> {}));
+    report(
+        new CheckpointSaved(ownership.runId(), ownership.attempt(), ownership.owner(), checkpoint),
+        registry -> ownership.wouldAdvance(registry, checkpoint.iteration()));
+  }
+
+  private void report(JournalEvent event, Predicate<RunRegistry> isRelevant) {
+    context.executor().execute(() -> context.appender().append(event, isRelevant, registry -> {}));
   }
 
   @Override
   public void ended(SessionOutcome result) {
-    executor.execute(() -> finish(result));
+    context.executor().execute(() -> finish(result));
   }
 
   private void finish(SessionOutcome result) {
@@ -255,10 +249,12 @@ final class AttemptController implements TrainingSessionListener {
     if (stopReason == StopReason.SUPERSEDED) {
       onEnd.run();
     } else {
-      appender.append(
-          terminalEvents.of(result, stopReason, started),
-          ownership::isOwner,
-          registry -> onEnd.run());
+      context
+          .appender()
+          .append(
+              terminalEvents.of(result, stopReason, started),
+              ownership::isOwner,
+              registry -> onEnd.run());
     }
   }
 

@@ -34,18 +34,6 @@ public record AttemptSpec(
     @Nullable RunError failure,
     @Nullable Estimate earlier) {
 
-  public AttemptSpec(
-      String runId,
-      int attempt,
-      RunSpec spec,
-      String datasetId,
-      List<Checkpoint> checkpoints,
-      @Nullable Checkpoint startFrom,
-      List<Steering> steering,
-      @Nullable RunError failure) {
-    this(runId, attempt, spec, datasetId, checkpoints, startFrom, steering, failure, null);
-  }
-
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
     steering = List.copyOf(steering);

@@ -14,24 +14,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides what to do with each task: claims the attempt if it is open and the slot is free, else
  * declines or skips it. Runs on the worker's thread, except for {@link #offer}.
+ *
+ * @param onClaimed called with each task whose claim has won
  */
-final class TaskClaimer {
+record TaskClaimer(WorkerContext context, Owner owner, Slot slot, Consumer<Task> onClaimed) {
   private static final Logger LOG = LoggerFactory.getLogger(TaskClaimer.class);
-
-  private final WorkerContext context;
-  private final Owner owner;
-  private final Slot slot;
-  private final Consumer<Task> onClaimed;
-
-  /**
-   * @param onClaimed called with each task whose claim has won
-   */
-  TaskClaimer(WorkerContext context, Owner owner, Slot slot, Consumer<Task> onClaimed) {
-    this.context = context;
-    this.owner = owner;
-    this.slot = slot;
-    this.onClaimed = onClaimed;
-  }
 
   /**
    * Completes when the journal has decided who gets the attempt; then the task's offset may be

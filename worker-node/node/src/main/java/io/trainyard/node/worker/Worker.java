@@ -7,7 +7,6 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.node.service.WorkerStatusSource;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
 import io.trainyard.node.worker.WorkerDependencies.ProcessExit;
@@ -23,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One worker process: connects {@link WorkerCore} with the log and threads. */
-public final class Worker implements WorkerStatusSource, AutoCloseable {
+public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final Duration HEARTBEAT_DELIVERY_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(13);
@@ -107,7 +106,7 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
     core.open();
   }
 
-  @Override
+  /** Never blocks. */
   public WorkerView status() {
     return new WorkerView(
         "UP",

@@ -7,12 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Runs all of the worker's logic on the timer's thread, so that it needs no locks. Thread-safe. */
-final class WorkerExecutor {
-  private final MonotonicTimer timer;
-
-  WorkerExecutor(MonotonicTimer timer) {
-    this.timer = timer;
-  }
+record WorkerExecutor(MonotonicTimer timer) {
 
   long nanoTime() {
     return timer.nanoTime();

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -145,7 +146,7 @@ class AuditorTest {
   @Test
   void checkpointThatItsRunDroppedDuringTheAuditMayBeGone() {
     learning("a").learning("b");
-    Auditor.BlobVerifier slowVerifier =
+    Consumer<String> slowVerifier =
         blob -> {
           append(new Succeeded("a", 1, OWNER, RunScenario.result()));
           throw new CorruptBlobException(blob, "it is not there");

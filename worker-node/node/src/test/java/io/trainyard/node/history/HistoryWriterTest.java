@@ -19,7 +19,7 @@ class HistoryWriterTest {
 
   private final Set<String> removed = new HashSet<>();
   private final Rows rows = new Rows();
-  private final HistoryWriter writer = new HistoryWriter(rows, removed::contains);
+  private final HistoryWriter writer = new HistoryWriter(rows.sink(), removed::contains);
 
   private static TelemetryDecoder.TelemetryBatch batch(String... runs) {
     List<Metric> points = new ArrayList<>();
@@ -63,19 +63,17 @@ class HistoryWriterTest {
   }
 
   /** A history in memory. During an outage log lines fail, but metrics are stored. */
-  private static final class Rows implements HistorySink {
+  private static final class Rows {
     private final List<String> kept = new ArrayList<>();
     private Runnable meanwhile = () -> {};
     private boolean outage;
 
-    @Override
-    public CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
+    CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
       metrics.forEach(point -> kept.add("point of " + point.runId()));
       return CompletableFuture.completedFuture(null);
     }
 
-    @Override
-    public CompletableFuture<Void> appendLogs(List<LogLine> lines) {
+    CompletableFuture<Void> appendLogs(List<LogLine> lines) {
       meanwhile.run();
       if (outage) {
         return CompletableFuture.failedFuture(new IllegalStateException("test"));
@@ -84,11 +82,11 @@ class HistoryWriterTest {
       return CompletableFuture.completedFuture(null);
     }
 
-    @Override
-    public void onMetricsStored(List<Metric> metrics) {}
+    HistorySink sink() {
+      return new HistorySink(this::appendMetrics, this::appendLogs, stored -> {}, this::deleteRun);
+    }
 
-    @Override
-    public void deleteRun(String runId) {
+    void deleteRun(String runId) {
       kept.removeIf(row -> row.endsWith(" of " + runId));
     }
   }

@@ -81,10 +81,10 @@ class TelemetryArchiverIT {
   }
 
   private static TelemetryArchiver projector(
-      RecordLog log, HistorySink sink, SimpleMeterRegistry meters) {
+      RecordLog log, InMemoryHistory history, SimpleMeterRegistry meters) {
     // Attempt 0 stands for an attempt whose lines do not count.
     return new TelemetryArchiver(
-        log, sink, (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
+        log, history.sink(), (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
   }
 
   private static void sendTelemetry(TelemetrySender telemetry, long from, long to)
@@ -103,15 +103,14 @@ class TelemetryArchiverIT {
   }
 
   /** A history in memory that keeps duplicates and can be unavailable. */
-  private static final class InMemoryHistory implements HistorySink {
+  private static final class InMemoryHistory {
     private final List<Long> metrics = new ArrayList<>();
     private final List<Long> lines = new ArrayList<>();
     private final Set<String> forgotten = new HashSet<>();
     private volatile boolean outage;
     private volatile int refused;
 
-    @Override
-    public synchronized CompletableFuture<Void> appendMetrics(List<Metric> points) {
+    synchronized CompletableFuture<Void> appendMetrics(List<Metric> points) {
       if (outage) {
         refused = refused + 1;
         return CompletableFuture.failedFuture(
@@ -121,8 +120,7 @@ class TelemetryArchiverIT {
       return CompletableFuture.completedFuture(null);
     }
 
-    @Override
-    public synchronized CompletableFuture<Void> appendLogs(List<LogLine> more) {
+    synchronized CompletableFuture<Void> appendLogs(List<LogLine> more) {
       if (outage) {
         return CompletableFuture.failedFuture(
             new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test"));
@@ -131,11 +129,11 @@ class TelemetryArchiverIT {
       return CompletableFuture.completedFuture(null);
     }
 
-    @Override
-    public void onMetricsStored(List<Metric> metrics) {}
+    HistorySink sink() {
+      return new HistorySink(this::appendMetrics, this::appendLogs, stored -> {}, this::deleteRun);
+    }
 
-    @Override
-    public synchronized void deleteRun(String runId) {
+    synchronized void deleteRun(String runId) {
       forgotten.add(runId);
     }
 

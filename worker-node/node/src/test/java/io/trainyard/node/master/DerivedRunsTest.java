@@ -36,7 +36,6 @@ import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.search.SearchScenario;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -300,9 +299,10 @@ class DerivedRunsTest {
     ModelService models =
         new ModelService(
             journal,
-            new DeleteRecorder(deleted),
+            (id, out) -> false,
+            deleted::add,
             new StoredModelOnnxWriter(
-                new DeleteRecorder(deleted),
+                (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
                 file -> Path.of(file.name())));
 
@@ -347,17 +347,5 @@ class DerivedRunsTest {
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.ILLEGAL_TRANSITION))
         .hasMessageContaining(why);
-  }
-
-  private record DeleteRecorder(List<String> deleted) implements ModelService.Blobs {
-    @Override
-    public void copyTo(String id, OutputStream out) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void delete(String id) {
-      deleted.add(id);
-    }
   }
 }

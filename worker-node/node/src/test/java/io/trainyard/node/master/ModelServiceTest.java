@@ -46,7 +46,8 @@ class ModelServiceTest {
   private final ModelService service =
       new ModelService(
           journal,
-          new CopyRecorder(copied),
+          (id, out) -> copied.add(id),
+          deleted -> {},
           new ModelService.OnnxWriter() {
             @Override
             public void write(String model, @Nullable Double threshold, OutputStream out) {
@@ -239,17 +240,5 @@ class ModelServiceTest {
         some.confusion(),
         some.imagesPerSecond(),
         some.seconds());
-  }
-
-  private record CopyRecorder(List<String> copied) implements ModelService.Blobs {
-    @Override
-    public void copyTo(String id, OutputStream out) {
-      copied.add(id);
-    }
-
-    @Override
-    public void delete(String id) {
-      // The garbage collector deletes the file later.
-    }
   }
 }

@@ -1,14 +1,17 @@
 package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.master.predict.SmallModel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
@@ -22,7 +25,10 @@ class StoredModelOnnxWriterTest {
     byte[] file = SmallModel.file(1);
     StoredModelOnnxWriter exporter =
         new StoredModelOnnxWriter(
-            new OneModel(file),
+            (id, copy) -> {
+              copy.write(file);
+              return true;
+            },
             model -> new PicturePreparation(Fit.PAD),
             weights -> {
               throw new IOException("this model has no encoder");
@@ -41,14 +47,17 @@ class StoredModelOnnxWriterTest {
         .containsExactly("model.onnx", "README.md", "classify.py", "classify.mjs", "Classify.java");
   }
 
-  @SuppressWarnings("ArrayRecordComponent")
-  private record OneModel(byte[] file) implements ModelService.Blobs {
-    @Override
-    public void copyTo(String id, OutputStream out) throws IOException {
-      out.write(file);
-    }
+  @Test
+  void aMissingFileIsAMissingModel() {
+    StoredModelOnnxWriter exporter =
+        new StoredModelOnnxWriter(
+            (id, out) -> false,
+            model -> new PicturePreparation(Fit.PAD),
+            file -> Path.of(file.name()));
 
-    @Override
-    public void delete(String id) {}
+    assertThatThrownBy(() -> exporter.write("m", null, new ByteArrayOutputStream()))
+        .isInstanceOfSatisfying(
+            TrainyardException.class,
+            e -> assertThat(e.code()).isEqualTo(ErrorCode.MODEL_NOT_FOUND));
   }
 }

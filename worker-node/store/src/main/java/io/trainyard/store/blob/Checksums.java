@@ -1,6 +1,13 @@
 package io.trainyard.store.blob;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -14,6 +21,19 @@ public final class Checksums {
   public static String sha256(ByteBuffer bytes) {
     MessageDigest digest = sha256();
     digest.update(bytes.duplicate());
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /** The SHA-256 in hex of a text in UTF-8. */
+  public static String sha256OfText(String text) {
+    return sha256(StandardCharsets.UTF_8.encode(text));
+  }
+
+  public static String sha256OfFile(Path file) throws IOException {
+    MessageDigest digest = sha256();
+    try (InputStream in = Files.newInputStream(file)) {
+      in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    }
     return HexFormat.of().formatHex(digest.digest());
   }
 

@@ -9,12 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Loads the chunks of a dataset into Redis. Blocking; safe for use by any thread. */
-public final class CacheWarmer {
-  private final BlobCache cache;
-
-  public CacheWarmer(BlobCache cache) {
-    this.cache = cache;
-  }
+public record CacheWarmer(BlobCache cache) {
 
   /** Reads one chunk at a time, so as not to slow down the reads of workers. */
   public WarmAnswer warm(String name, List<String> chunks) {

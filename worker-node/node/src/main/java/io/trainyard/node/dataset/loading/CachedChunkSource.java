@@ -1,7 +1,6 @@
 package io.trainyard.node.dataset.loading;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
@@ -9,6 +8,7 @@ import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.CachedBlob;
@@ -16,6 +16,7 @@ import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 
 /** Reads the chunks of one split through the cache and checks each. Safe for use by any thread. */
@@ -28,20 +29,25 @@ public final class CachedChunkSource implements ChunkSource {
   private final ChunkReadRetryPolicy retryPolicy;
   private final ChunkArrayPool arrays;
 
-  public CachedChunkSource(
-      String splitName,
-      DatasetSplit split,
+  CachedChunkSource(
       DatasetManifest manifest,
+      Split split,
       BlobCache cache,
       ChunkReadCounts readCounts,
       ChunkReadRetryPolicy retryPolicy) {
-    this.splitName = splitName;
-    this.ids = split.chunks();
+    this.splitName = split.name().toLowerCase(Locale.ROOT);
+    this.ids = SplitChunks.of(manifest, split).split().chunks();
     this.codec = codecOf(manifest);
     this.cache = cache;
     this.readCounts = readCounts;
     this.retryPolicy = retryPolicy;
     this.arrays = new ChunkArrayPool(codec.fullChunkBytes());
+  }
+
+  /** For requests of users, which do not wait for a store that is down. */
+  public static CachedChunkSource of(DatasetManifest manifest, Split split, BlobCache cache) {
+    return new CachedChunkSource(
+        manifest, split, cache, new ChunkReadCounts(), ChunkReadRetryPolicy.NO_RETRY);
   }
 
   public static ChunkCodec codecOf(DatasetManifest manifest) {

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -77,7 +76,11 @@ public final class DatasetLoader implements AutoCloseable {
     DatasetManifest manifest = retryPolicy.call(() -> manifest(id));
     ChunkReadCounts reads = new ChunkReadCounts();
     LoadedDataset loaded =
-        load(manifest, split -> chunks(manifest, split, reads, retryPolicy), reads, progress);
+        load(
+            manifest,
+            split -> new CachedChunkSource(manifest, split, cache, reads, retryPolicy),
+            reads,
+            progress);
     log.atInfo()
         .addKeyValue("dataset", id)
         .addKeyValue("chunks", manifest.chunks())
@@ -136,21 +139,7 @@ public final class DatasetLoader implements AutoCloseable {
   /** The stored chunks of a split, none of which is read yet. */
   public ChunkSource chunks(
       DatasetManifest manifest, Split split, ChunkReadRetryPolicy retryPolicy) {
-    return chunks(manifest, split, new ChunkReadCounts(), retryPolicy);
-  }
-
-  private ChunkSource chunks(
-      DatasetManifest manifest,
-      Split split,
-      ChunkReadCounts reads,
-      ChunkReadRetryPolicy retryPolicy) {
-    return new CachedChunkSource(
-        split.name().toLowerCase(Locale.ROOT),
-        SplitChunks.of(manifest, split).split(),
-        manifest,
-        cache,
-        reads,
-        retryPolicy);
+    return new CachedChunkSource(manifest, split, cache, new ChunkReadCounts(), retryPolicy);
   }
 
   /** The groups of a dataset's items. Blocking; throws as {@link #load} does. */

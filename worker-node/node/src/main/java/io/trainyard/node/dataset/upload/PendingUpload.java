@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.upload.StagingDirectories.StagingDirectory;
 import io.trainyard.node.service.DatasetUpload;
 import java.io.IOException;
@@ -36,10 +37,6 @@ public record PendingUpload(
   /** The items that were read from the files, in a directory inside that of the files. */
   public record UploadItems(
       ParsedDataset dataset, UploadPreview preview, StagingDirectory directory) {
-    /** Whether these items come from another reading of the files. */
-    boolean isNot(UploadItems others) {
-      return !directory.equals(others.directory);
-    }
 
     void close() {
       closeQuietly(dataset);
@@ -68,7 +65,7 @@ public record PendingUpload(
   /** Whether pictures were left out that can be read once a converter is installed. */
   boolean lacksConverter() {
     return items.dataset().firstFaults().stream()
-        .anyMatch(fault -> ImportNote.FAULT_NO_CONVERTER.in(fault.why()).isPresent());
+        .anyMatch(fault -> NoteCodes.isCauseOf(ImportNote.FAULT_NO_CONVERTER, fault));
   }
 
   /** Identifies the dataset, which must not be taken for that of a later, complete reading. */

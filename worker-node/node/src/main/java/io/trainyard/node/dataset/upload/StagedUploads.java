@@ -21,8 +21,6 @@ import io.trainyard.node.dataset.upload.PendingUpload.UploadItems;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.store.blob.Checksums;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,8 +97,7 @@ public final class StagedUploads implements Uploads {
    */
   private static String idOf(String digest, String name, int copy) {
     String content = digest + "\n" + name + (copy == 0 ? "" : "\n" + copy);
-    byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-    return Checksums.sha256(ByteBuffer.wrap(bytes)).substring(0, ID_LENGTH);
+    return Checksums.sha256OfText(content).substring(0, ID_LENGTH);
   }
 
   /** Empty if the id belongs to an upload that has been changed since. */
@@ -150,7 +147,7 @@ public final class StagedUploads implements Uploads {
           pendingUploads.put(id, known);
           PendingUpload changed = apply(change, known);
           pendingUploads.put(id, changed);
-          if (changed.items().isNot(known.items())) {
+          if (!changed.items().directory().equals(known.items().directory())) {
             known.items().close();
           }
           return changed.view();

@@ -15,25 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates temporary folders for reading uploads. Blocking. Safe for use by any thread. */
-public final class StagingDirectories {
+public record StagingDirectories(FreeDiskCheck disk, Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(StagingDirectories.class);
 
   /** Folders with this prefix are deleted when a node starts. */
   private static final String PREFIX = "upload-read-";
 
-  private final FreeDiskCheck disk;
-  private final Path folder;
-
-  public StagingDirectories(FreeDiskCheck disk, Path folder) {
-    this.disk = disk;
-    this.folder = folder;
-  }
-
   /** Creates a folder; throws INSUFFICIENT_STORAGE if the disk is nearly full. */
   public StagingDirectory create() {
     disk.check();
+    return createIn(folder, PREFIX);
+  }
+
+  private static StagingDirectory createIn(Path folder, String prefix) {
     try {
-      return new StagingDirectory(Files.createTempDirectory(folder, PREFIX));
+      return new StagingDirectory(Files.createTempDirectory(folder, prefix));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INSUFFICIENT_STORAGE, "The folder " + folder + " cannot be used.", e);
@@ -45,12 +41,7 @@ public final class StagingDirectories {
 
     /** Creates a temporary folder in this one. */
     StagingDirectory createInner() {
-      try {
-        return new StagingDirectory(Files.createTempDirectory(folder, "items-"));
-      } catch (IOException e) {
-        throw new TrainyardException(
-            ErrorCode.INSUFFICIENT_STORAGE, "The folder " + folder + " cannot be used.", e);
-      }
+      return createIn(folder, "items-");
     }
 
     /** Moves the files of an upload here. */

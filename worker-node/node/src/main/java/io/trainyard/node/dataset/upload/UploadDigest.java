@@ -9,13 +9,7 @@ import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies repeated uploads by the hashes of their files and by their options. */
@@ -64,29 +58,21 @@ public final class UploadDigest {
               "/",
               sha256(idx.trainImages()),
               sha256(idx.trainLabels()),
-              sha256IfAny(idx.testImages()),
-              sha256IfAny(idx.testLabels()));
+              sha256(idx.testImages()),
+              sha256(idx.testLabels()));
     }
     if (content instanceof Content.Csv csv) {
-      return TABLE + sha256(csv.table().path()) + "/" + sha256OfFile(csv.test());
+      return TABLE + sha256(csv.table()) + "/" + sha256(csv.test());
     }
     Content.Pictures pictures = (Content.Pictures) content;
-    return PICTURES + sha256(pictures.archive().path()) + "/" + sha256OfFile(pictures.test());
+    return PICTURES + sha256(pictures.archive()) + "/" + sha256(pictures.test());
   }
 
-  private static String sha256OfFile(@Nullable UploadedFile file) throws IOException {
-    return sha256IfAny(file == null ? null : file.path());
+  private static String sha256(@Nullable UploadedFile file) throws IOException {
+    return sha256(file == null ? null : file.path());
   }
 
-  private static String sha256IfAny(@Nullable Path file) throws IOException {
-    return file == null ? "none" : sha256(file);
-  }
-
-  private static String sha256(Path file) throws IOException {
-    MessageDigest digest = Checksums.sha256();
-    try (InputStream in = Files.newInputStream(file)) {
-      in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    }
-    return HexFormat.of().formatHex(digest.digest());
+  private static String sha256(@Nullable Path file) throws IOException {
+    return file == null ? "none" : Checksums.sha256OfFile(file);
   }
 }

@@ -3,9 +3,7 @@ package io.trainyard.node.dataset.upload;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.idx.IdxDatasetReader;
@@ -27,12 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an upload with the reader for its format. Blocking. Safe for use by any thread. */
-public final class UploadParser {
-  private final FreeDiskCheck disk;
-
-  public UploadParser(FreeDiskCheck disk) {
-    this.disk = disk;
-  }
+public record UploadParser(FreeDiskCheck disk) {
 
   /**
    * Reads an upload; throws INVALID_DATASET if it cannot be used at all.
@@ -49,10 +42,7 @@ public final class UploadParser {
       }
       return dataset;
     } catch (IOException e) {
-      // Most reads fail because the disk is full, and that message is clearer.
-      disk.check();
-      throw new TrainyardException(
-          ErrorCode.INVALID_DATASET, "The files cannot be read: " + e.getMessage(), e);
+      throw disk.unreadable(e);
     }
   }
 
@@ -90,8 +80,8 @@ public final class UploadParser {
       return DataKinds.read(
           new Upload(
               Upload.SentAs.TABLE,
-              toUploadFile(csv.table()),
-              toOptionalFile(csv.test()),
+              csv.table().asDatasetFile(),
+              testFile(csv.test()),
               options,
               folder,
               limits));
@@ -100,18 +90,14 @@ public final class UploadParser {
     return DataKinds.read(
         new Upload(
             Upload.SentAs.ARCHIVE,
-            toUploadFile(zip.archive()),
-            toOptionalFile(zip.test()),
+            zip.archive().asDatasetFile(),
+            testFile(zip.test()),
             options,
             folder,
             limits));
   }
 
-  private static DatasetFile toUploadFile(UploadedFile file) {
-    return new DatasetFile(file.path(), file.name());
-  }
-
-  private static Optional<DatasetFile> toOptionalFile(@Nullable UploadedFile file) {
-    return Optional.ofNullable(file).map(UploadParser::toUploadFile);
+  private static Optional<DatasetFile> testFile(@Nullable UploadedFile file) {
+    return Optional.ofNullable(file).map(UploadedFile::asDatasetFile);
   }
 }

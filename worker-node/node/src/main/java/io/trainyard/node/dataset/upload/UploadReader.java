@@ -23,19 +23,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Takes and reads the files of uploads. Blocking. Safe for use by any thread. */
-final class UploadReader {
-  private final UploadParser uploadParser;
-  private final StagingDirectories stagingDirectories;
-  private final DatasetStoringProgress datasetStoringProgress;
-
-  UploadReader(
-      UploadParser uploadParser,
-      StagingDirectories stagingDirectories,
-      DatasetStoringProgress datasetStoringProgress) {
-    this.uploadParser = uploadParser;
-    this.stagingDirectories = stagingDirectories;
-    this.datasetStoringProgress = datasetStoringProgress;
-  }
+record UploadReader(
+    UploadParser uploadParser,
+    StagingDirectories stagingDirectories,
+    DatasetStoringProgress datasetStoringProgress) {
 
   /** Moves the files to a directory of their own. */
   UploadFiles take(DatasetUpload upload, String hashes) {

@@ -27,14 +27,20 @@ import java.util.stream.IntStream;
 /** The new items of a version. Their numbers and texts wait in a file. Used by one thread. */
 final class AddedItems implements Closeable {
   static final int MAX_ITEMS = 100_000;
+  private static final double LEAST_CHANGING_SHARE = 0.25;
 
   /**
    * @param group the same for the windows of one recording or sound file
-   * @param telling whether it is a window that only its recording has, unlike silence or a rest
+   * @param distinctive whether it is a window that only its recording has, unlike silence or a rest
    * @param start where its bytes are in the file
    */
   record Added(
-      String label, ItemOrigin origin, String group, String hash, boolean telling, long start) {}
+      String label,
+      ItemOrigin origin,
+      String group,
+      String hash,
+      boolean distinctive,
+      long start) {}
 
   private final VersionPlan plan;
   private final DatasetManifest manifest;
@@ -75,7 +81,7 @@ final class AddedItems implements Closeable {
             origin,
             group,
             Checksums.sha256(bytes.flip()),
-            window && isLively(content.numbers()),
+            window && hasSignal(content.numbers()),
             file.getFilePointer()));
     file.write(bytes.array());
   }
@@ -142,7 +148,7 @@ final class AddedItems implements Closeable {
   private void dropOtherWindows(Set<String> stored) {
     Set<String> known =
         items.stream()
-            .filter(item -> item.telling() && stored.contains(item.hash()))
+            .filter(item -> item.distinctive() && stored.contains(item.hash()))
             .map(Added::group)
             .collect(Collectors.toSet());
     int before = items.size();
@@ -150,10 +156,11 @@ final class AddedItems implements Closeable {
     otherWindows = before - items.size();
   }
 
-  private static boolean isLively(float[] numbers) {
+  /** Silence and a rest are flat, and so the same in many recordings. */
+  static boolean hasSignal(float[] numbers) {
     long changes =
         IntStream.range(1, numbers.length).filter(i -> numbers[i] != numbers[i - 1]).count();
-    return 4 * changes > numbers.length;
+    return changes > LEAST_CHANGING_SHARE * numbers.length;
   }
 
   List<Added> all() {

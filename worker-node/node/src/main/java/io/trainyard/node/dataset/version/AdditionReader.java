@@ -24,7 +24,6 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.node.service.UploadedFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,17 +122,8 @@ final class AdditionReader {
   }
 
   private void addFile(UploadedFile file, List<Addition> wanted, Path scratch) throws IOException {
-    boolean text = preparation.textFileTable().isPresent();
-    if (preparation.folderUse() == FolderUse.ITEM_FILES
-        && !(text
-            && (TABLE.matcher(file.name()).matches()
-                || wanted.stream().anyMatch(one -> String.valueOf(one.item()).matches("\\d+"))))) {
-      Item item =
-          new Item.Picture(
-              Files.size(file.path()),
-              () -> bytes(file),
-              PictureUse.Invert.AUTO,
-              PictureUse.Fit.AUTO);
+    if (isOneItem(file, wanted)) {
+      Item item = file.asPicture(PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
       add(
           file.name(),
           () -> prepare(item),
@@ -152,12 +142,12 @@ final class AdditionReader {
     sink.finish();
   }
 
-  private static byte[] bytes(UploadedFile file) {
-    try {
-      return Files.readAllBytes(file.path());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** A dataset of texts also takes tables. Only their rows are named by numbers. */
+  private boolean isOneItem(UploadedFile file, List<Addition> wanted) {
+    boolean namesRows = wanted.stream().anyMatch(one -> String.valueOf(one.item()).matches("\\d+"));
+    boolean isTable = namesRows || TABLE.matcher(file.name()).matches();
+    return preparation.folderUse() == FolderUse.ITEM_FILES
+        && !(isTable && preparation.textFileTable().isPresent());
   }
 
   private PreparedItem prepare(Item item) {

@@ -4,8 +4,6 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.dataset.VersionRequest;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.ChunkGarbageCollector;
 import io.trainyard.node.dataset.DatasetCatalog;
@@ -96,9 +94,7 @@ public record DatasetVersions(
                   new VersionAnswer(
                       parent, List.of(ImportNote.CHANGES_PRESENT.sentence(parent.versionName()))));
     } catch (IOException e) {
-      disk.check();
-      throw new TrainyardException(
-          ErrorCode.INVALID_DATASET, "The files cannot be read: " + e.getMessage(), e);
+      throw disk.unreadable(e);
     } finally {
       stored.addAll(writer.storedIds());
     }

@@ -3,9 +3,9 @@ package io.trainyard.node.dataset.version;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.FoldHistory;
 import io.trainyard.data.item.ItemGroups;
+import io.trainyard.node.service.NotFound;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -32,14 +32,8 @@ public record VersionChain(
   /** Empty if the dataset is no longer stored. */
   public static Optional<VersionChain> find(
       String id, Function<String, DatasetManifest> manifests, Function<String, byte[]> blobs) {
-    try {
-      return Optional.of(of(manifests.apply(id), manifests, blobs));
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+    return NotFound.asEmpty(
+        ErrorCode.DATASET_NOT_FOUND, () -> of(manifests.apply(id), manifests, blobs));
   }
 
   /** This version and the earlier ones, the newest first, up to one that was removed. Lazy. */

@@ -12,6 +12,7 @@ import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.node.dataset.DatasetDetails;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
+import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.ParallelChunkWriter;
 import io.trainyard.node.dataset.StoredItems;
 import io.trainyard.node.service.UploadedFile;
@@ -93,14 +94,7 @@ public record VersionMaker(
           new VersionPacker(plan, added, layout, writer)
               .pack(new VersionInfo(parent.versionNumber() + 1, parent.id(), changes), scratch);
       // What the first upload found about the classes may no longer be true.
-      List<String> warnings =
-          parent.warnings().stream()
-              .filter(
-                  text ->
-                      ImportNote.find(text)
-                          .filter(found -> ABOUT_CLASSES.contains(found.note()))
-                          .isEmpty())
-              .toList();
+      List<String> warnings = NoteCodes.without(ABOUT_CLASSES, parent.warnings());
       return Optional.of(
           new Made(
               packed,

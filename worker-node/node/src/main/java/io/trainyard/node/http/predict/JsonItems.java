@@ -128,24 +128,7 @@ final class JsonItems implements ItemReader, AutoCloseable {
     long start = position();
     JsonNode element = json.readValueAsTree();
     long bytes = (position() - start) * (element.isTextual() ? 1 : TREE_BYTES_PER_BYTE);
-    String number = Integer.toString(++count);
-    return Optional.of(
-        new ReadItem() {
-          @Override
-          public String name() {
-            return number;
-          }
-
-          @Override
-          public long bytes() {
-            return bytes;
-          }
-
-          @Override
-          public Item content() {
-            return item(element);
-          }
-        });
+    return Optional.of(new ReadItem(Integer.toString(++count), bytes, () -> item(element)));
   }
 
   /** The parser counts bytes for UTF-8, and characters for other encodings. */

@@ -1,21 +1,27 @@
 package io.trainyard.node.http.predict;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.data.kind.Item;
 import io.trainyard.node.http.ClientDisconnectedException;
 import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
+import io.trainyard.node.service.Predictor.ReadItem;
+import io.trainyard.node.service.UploadedFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
@@ -43,9 +49,19 @@ record PredictionAnswerWriter(
         Path scratch = Files.createDirectory(file.resolveSibling("scratch"));
         return write(new Items.Table(table.file(), scratch), out);
       }
-      return write(
-          new PictureItems(((ReceivedItems.PictureFiles) received).files(), query).toItems(), out);
+      return write(pictures((ReceivedItems.PictureFiles) received), out);
     }
+  }
+
+  private Items pictures(ReceivedItems.PictureFiles received) {
+    Iterator<UploadedFile> files = received.files().iterator();
+    return new Items.Listed(
+        Item.Picture.class,
+        () -> files.hasNext() ? Optional.of(picture(files.next())) : Optional.empty());
+  }
+
+  private ReadItem picture(UploadedFile file) {
+    return new ReadItem(file.name(), 0, () -> file.asPicture(query.invert(), query.fit()));
   }
 
   AnswerHead write(ReceivedItems.JsonBody json, OutputStream out) throws IOException {
@@ -65,7 +81,7 @@ record PredictionAnswerWriter(
               "Content-Type",
               ResponseOptions.CSV_TYPE,
               PredictionList.HEADER,
-              AsciiJson.of(summary.withTotals(first))));
+              asciiJson(summary.withTotals(first))));
     }
     try (JsonPredictions json = new JsonPredictions(out, query.pretty())) {
       json.end(classify(items, query.top(), json));
@@ -113,5 +129,14 @@ record PredictionAnswerWriter(
         };
       }
     };
+  }
+
+  /** JSON with ASCII characters only, as the value of a header. */
+  private static String asciiJson(Object value) {
+    StringBuilder ascii = new StringBuilder();
+    for (char c : Json.text(value).toCharArray()) {
+      ascii.append(c > '~' ? String.format("\\u%04x", (int) c) : Character.toString(c));
+    }
+    return ascii.toString();
   }
 }

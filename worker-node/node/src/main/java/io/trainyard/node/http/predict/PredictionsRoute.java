@@ -22,19 +22,10 @@ import java.util.function.Function;
  * grow with them, and so that an error in the last item can still become an error response. Only a
  * few items in a small JSON body stay in memory. Event loop only.
  */
-public final class PredictionsRoute {
+public record PredictionsRoute(
+    Predictor predictor, RequestFolders folders, RequestExecutor inMemory) {
   /** Limits the time and the answer of a request in memory. */
   private static final int FEW_ITEMS = 16;
-
-  private final Predictor predictor;
-  private final RequestFolders folders;
-  private final RequestExecutor inMemory;
-
-  public PredictionsRoute(Predictor predictor, RequestFolders folders, RequestExecutor inMemory) {
-    this.predictor = predictor;
-    this.folders = folders;
-    this.inMemory = inMemory;
-  }
 
   public void addTo(RouteHandlers handlers) {
     handlers.onEventLoop(

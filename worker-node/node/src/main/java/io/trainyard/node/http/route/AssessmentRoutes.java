@@ -22,13 +22,10 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
 
   /** An answer can have megabytes of pictures, so the executor should make one at a time. */
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
-    handlers.onExecutorWithFile(
-        Route.MODEL_ASSESSMENT, executors.predictions(), Set.of(), 0, TIMEOUT, this::assessment);
-    handlers.onExecutorWithFile(
+    handlers.onExecutor(Route.MODEL_ASSESSMENT, executors.predictions(), TIMEOUT, this::assessment);
+    handlers.onExecutor(
         Route.MODEL_IMPROVEMENT,
         executors.predictions(),
-        Set.of(),
-        0,
         TIMEOUT,
         request ->
             assessments.improvement(
@@ -42,7 +39,7 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
         this::similar);
     handlers.onExecutorWithFile(
         Route.MODEL_CLIP,
-        executors.predictions(),
+        request -> executors.predictions(),
         Set.of("application/octet-stream"),
         PictureUse.MAX_FILE_BYTES,
         TIMEOUT,

@@ -15,28 +15,16 @@ import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.http.openapi.RouteDocs;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/** Routes for the overview and the audit of the cluster, and for its workers. */
-public final class ClusterRoutes {
-  private final NodeServices.MasterServices services;
-  private final List<String> kafka;
-  private final KafkaClientSettings kafkaClient;
-
-  /**
-   * @param kafka {@code host:port} of the brokers for clients outside the cluster
-   * @param kafkaLogin the other settings that Kafka clients need
-   */
-  public ClusterRoutes(
-      NodeServices.MasterServices services, List<String> kafka, Map<String, String> kafkaLogin) {
-    this.services = services;
-    this.kafka = List.copyOf(kafka);
-    Map<String, String> settings = new HashMap<>(kafkaLogin);
-    settings.put("bootstrap.servers", String.join(",", kafka));
-    this.kafkaClient = new KafkaClientSettings(settings);
-  }
+/**
+ * Routes for the overview and the audit of the cluster, and for its workers.
+ *
+ * @param kafka {@code host:port} of the brokers for clients outside the cluster
+ * @param kafkaClient what Kafka clients need to connect to them
+ */
+public record ClusterRoutes(
+    NodeServices.MasterServices services, List<String> kafka, KafkaClientSettings kafkaClient) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers

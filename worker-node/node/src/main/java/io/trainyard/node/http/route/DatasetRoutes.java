@@ -19,12 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Routes for stored datasets. Uploads have their own routes. */
-public final class DatasetRoutes {
-  private final Datasets datasets;
-
-  public DatasetRoutes(Datasets datasets) {
-    this.datasets = datasets;
-  }
+public record DatasetRoutes(Datasets datasets) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers

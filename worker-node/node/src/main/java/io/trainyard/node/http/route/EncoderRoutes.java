@@ -8,7 +8,6 @@ import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
@@ -21,8 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Routes for the pretrained encoders and the files of their weights. */
-public record EncoderRoutes(Encoders encoders, RequestFolders folders, HttpLimits limits) {
-  private static final int ACCEPTED = 202;
+public record EncoderRoutes(Encoders encoders, RequestFolders folders) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
@@ -31,34 +29,27 @@ public record EncoderRoutes(Encoders encoders, RequestFolders folders, HttpLimit
         .onExecutor(
             Route.ENCODER_FETCH,
             executor,
-            request -> RouteResponse.of(ACCEPTED, encoders.fetch(encoder(request))))
+            request -> RouteResponse.accepted(encoders.fetch(encoder(request))))
         .onExecutor(Route.ENCODER_CANCEL, executor, request -> encoders.cancel(encoder(request)))
         .onEventLoop(Route.ENCODER_FILE, this::send)
         .onEventLoop(Route.ENCODER_FILE_STORE, this::receive);
   }
 
-  /** The headers go with the first bytes, so that missing weights still get an error response. */
   private void send(RoutingContext routing) {
     WeightsFile file = file(encoder(routing), routing);
-    ResponseOutputStream out =
-        new ResponseOutputStream(
-            routing.vertx().getOrCreateContext(), routing.request(), limits.bodyTimeout());
-    out.beforeFirstByte(
-        () ->
-            routing
-                .response()
-                .putHeader("Content-Type", "application/octet-stream")
-                .putHeader("Content-Length", Long.toString(file.bytes())));
-    folders
-        .execute(
-            routing,
-            () -> {
-              encoders.copyTo(file, out);
-              out.flush();
-              return file;
-            })
-        .onSuccess(sent -> routing.response().end())
-        .onFailure(routing::fail);
+    ResponseOutputStream.stream(
+        routing,
+        folders.executor(),
+        folders.limits(),
+        (out, response) -> {
+          out.beforeFirstByte(
+              () ->
+                  response
+                      .putHeader("Content-Type", "application/octet-stream")
+                      .putHeader("Content-Length", Long.toString(file.bytes())));
+          encoders.copyTo(file, out);
+          return true;
+        });
   }
 
   private void receive(RoutingContext routing) {

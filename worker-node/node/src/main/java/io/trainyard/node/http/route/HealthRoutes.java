@@ -11,17 +11,9 @@ import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
 
 /** Routes for the health of the node and of Kafka; 503 with the usual body means DOWN. */
-public final class HealthRoutes {
+public record HealthRoutes(HealthProbe health, KafkaDiagnostics kafka) {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
-
-  private final HealthProbe health;
-  private final KafkaDiagnostics kafka;
-
-  public HealthRoutes(HealthProbe health, KafkaDiagnostics kafka) {
-    this.health = health;
-    this.kafka = kafka;
-  }
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers

@@ -12,7 +12,6 @@ import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Datasets;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 
 /** The route that pages through the items of a dataset. */
 public record ItemRoutes(Datasets datasets, Assessments assessments) {
@@ -22,8 +21,7 @@ public record ItemRoutes(Datasets datasets, Assessments assessments) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
-    handlers.onExecutorWithFile(
-        Route.DATASET_ITEMS, executors.histories(), Set.of(), 0, TIMEOUT, this::items);
+    handlers.onExecutor(Route.DATASET_ITEMS, executors.histories(), TIMEOUT, this::items);
   }
 
   private ItemList items(RouteRequest request) throws IOException {

@@ -7,16 +7,8 @@ import io.trainyard.node.http.RouteHandlers;
 import io.vertx.ext.web.RoutingContext;
 
 /** Serves the node's metrics to Prometheus. */
-public final class MetricsRoutes {
+public record MetricsRoutes(PrometheusMeterRegistry registry, RequestExecutor executor) {
   private static final String TEXT_FORMAT = "text/plain; version=0.0.4; charset=utf-8";
-
-  private final PrometheusMeterRegistry registry;
-  private final RequestExecutor executor;
-
-  public MetricsRoutes(PrometheusMeterRegistry registry, RequestExecutor executor) {
-    this.registry = registry;
-    this.executor = executor;
-  }
 
   public void addTo(RouteHandlers handlers) {
     handlers.onEventLoop(Route.METRICS, this::scrape);

@@ -1,47 +1,31 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.node.http.HttpLimits;
+import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Models;
-import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 
-/** Routes for trained models and their files. */
-public final class ModelRoutes {
-  private static final int NOT_MODIFIED = 304;
+/**
+ * Routes for trained models and their files.
+ *
+ * @param version version of the program, which determines the ONNX files
+ */
+public record ModelRoutes(
+    Models models, RequestExecutors executors, HttpLimits limits, String version) {
+
   private static final int MAX_MODELS = 500;
   private static final int ID_LENGTH_IN_FILE_NAME = 12;
-
-  private final Models models;
-  private final RequestExecutors executors;
-  private final HttpLimits limits;
-  private final String version;
-
-  /**
-   * Creates the routes.
-   *
-   * @param version version of the program, which determines the ONNX files
-   */
-  public ModelRoutes(Models models, RequestExecutors executors, HttpLimits limits, String version) {
-    this.version = version;
-    this.models = models;
-    this.executors = executors;
-    this.limits = limits;
-  }
 
   public void addTo(RouteHandlers handlers) {
     handlers
@@ -83,40 +67,15 @@ public final class ModelRoutes {
     return models.setThreshold(request.pathParameter("model"), request.json(Threshold.class));
   }
 
-  /** Writes the answer on an executor's thread; returns false if the client has it already. */
-  private interface Content {
-    boolean writeTo(ResponseOutputStream out, HttpServerResponse response) throws IOException;
-  }
-
-  private void send(RoutingContext routing, Content content) {
-    Context context = routing.vertx().getOrCreateContext();
-    HttpServerResponse response = routing.response();
-    ResponseOutputStream out =
-        new ResponseOutputStream(context, routing.request(), limits.bodyTimeout());
-    executors
-        .transfers()
-        .execute(
-            context,
-            () -> {
-              boolean changed = content.writeTo(out, response);
-              out.flush();
-              return changed;
-            })
-        .onSuccess(changed -> (changed ? response : response.setStatusCode(NOT_MODIFIED)).end())
-        .onFailure(routing::fail);
-  }
-
-  /**
-   * The response headers are sent with the first bytes, so that an earlier failure can still become
-   * an error response.
-   */
   private void content(RoutingContext routing) {
     String reference = routing.pathParam("model");
-    boolean withEncoder = isOn(routing, "withEncoder");
-    boolean withoutItems = isOn(routing, "withoutItems");
+    boolean withEncoder = QueryParameterCheck.isOn(routing, "withEncoder");
+    boolean withoutItems = QueryParameterCheck.isOn(routing, "withoutItems");
     ResponseOptions options = ResponseOptions.of(routing);
-    send(
+    ResponseOutputStream.stream(
         routing,
+        executors.transfers(),
+        limits,
         (out, response) -> {
           ModelView model = models.find(reference);
           out.beforeFirstByte(() -> zipHeaders(response, name(model)).setChunked(true));
@@ -140,21 +99,14 @@ public final class ModelRoutes {
         });
   }
 
-  private static boolean isOn(RoutingContext routing, String name) {
-    List<String> given = routing.queryParam(name);
-    if (!List.of("true", "false").containsAll(given)) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_REQUEST, name, name + " must be true or false.");
-    }
-    return given.contains("true");
-  }
-
   /** The file is created while it is sent. */
   private void onnx(RoutingContext routing) {
     String reference = routing.pathParam("model");
     ResponseOptions options = ResponseOptions.of(routing);
-    send(
+    ResponseOutputStream.stream(
         routing,
+        executors.transfers(),
+        limits,
         (out, response) -> {
           ModelView model = models.find(reference);
           // The same program always makes the same file from a model and its threshold.
@@ -176,7 +128,7 @@ public final class ModelRoutes {
         });
   }
 
-  private static HttpServerResponse zipHeaders(HttpServerResponse response, String name) {
+  static HttpServerResponse zipHeaders(HttpServerResponse response, String name) {
     return response
         .putHeader("Content-Type", "application/zip")
         .putHeader("Content-Disposition", "attachment; filename=\"" + name + ".zip\"");

@@ -8,7 +8,6 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.report.Reports;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 
 /** The route for the report of a run. */
 public record ReportRoute(Reports reports) {
@@ -17,7 +16,7 @@ public record ReportRoute(Reports reports) {
 
   /** A report can have megabytes of pictures, so the executor should make one at a time. */
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
-    handlers.onExecutorWithFile(Route.RUN_REPORT, executor, Set.of(), 0, TIMEOUT, this::report);
+    handlers.onExecutor(Route.RUN_REPORT, executor, TIMEOUT, this::report);
   }
 
   /** As an attachment, so that a browser does not show users' texts as a page of this node. */

@@ -1,16 +1,20 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.node.http.ClientDisconnectedException;
+import io.trainyard.node.http.HttpLimits;
+import io.trainyard.node.http.RequestExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * waits for a slow client; it fails if the client stops reading. For one writing thread.
  */
 final class ResponseOutputStream extends OutputStream {
+  private static final int NOT_MODIFIED = 304;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final int MAX_PENDING_BUFFERS = 8;
 
@@ -34,11 +39,38 @@ final class ResponseOutputStream extends OutputStream {
   private int filled;
   private @Nullable Runnable firstByteAction;
 
-  ResponseOutputStream(Context context, HttpServerRequest request, Duration writeTimeout) {
+  private ResponseOutputStream(Context context, HttpServerRequest request, Duration writeTimeout) {
     this.context = context;
     this.response = request.response();
     this.headersOnly = request.method().equals(HttpMethod.HEAD);
     this.writeTimeout = writeTimeout;
+  }
+
+  /** Writes the answer on an executor's thread; returns false if the client has it already. */
+  interface Content {
+    boolean writeTo(ResponseOutputStream out, HttpServerResponse response) throws IOException;
+  }
+
+  /**
+   * Sends an answer while it is written. The headers go with the first bytes, so that an earlier
+   * failure can still become an error response. Event loop only.
+   */
+  static void stream(
+      RoutingContext routing, RequestExecutor executor, HttpLimits limits, Content content) {
+    Context context = routing.vertx().getOrCreateContext();
+    HttpServerResponse response = routing.response();
+    ResponseOutputStream out =
+        new ResponseOutputStream(context, routing.request(), limits.bodyTimeout());
+    Callable<Boolean> writing =
+        () -> {
+          boolean changed = content.writeTo(out, response);
+          out.flush();
+          return changed;
+        };
+    executor
+        .execute(context, writing)
+        .onSuccess(changed -> (changed ? response : response.setStatusCode(NOT_MODIFIED)).end())
+        .onFailure(routing::fail);
   }
 
   /** Sets an action that runs on the context before the first bytes are sent. */

@@ -1,5 +1,7 @@
 package io.trainyard.node.http.route;
 
+import static io.trainyard.node.http.RouteResponse.accepted;
+
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
@@ -14,14 +16,7 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Runs;
 
 /** Routes that control runs, such as pause, steer and clone. */
-public final class RunControlRoutes {
-  private static final int ACCEPTED = 202;
-
-  private final Runs runs;
-
-  public RunControlRoutes(Runs runs) {
-    this.runs = runs;
-  }
+public record RunControlRoutes(Runs runs) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
@@ -60,10 +55,6 @@ public final class RunControlRoutes {
   private RouteResponse cloneRun(RouteRequest request) {
     CloneRequest changes = request.json(CloneRequest.class, CloneRequest.SAME);
     return created(runs.cloneRun(run(request), changes, request.idempotencyKey()));
-  }
-
-  private static RouteResponse accepted(RunView run) {
-    return RouteResponse.of(ACCEPTED, run);
   }
 
   private static RouteResponse created(RunView run) {

@@ -11,7 +11,6 @@ import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.service.MetricSource;
 import io.trainyard.node.service.Runs;
-import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -21,27 +20,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
-/** The route that shows the metrics of a run. The JSON or CSV is written while it is sent. */
-public final class RunMetricsRoute {
+/**
+ * The route that shows the metrics of a run. The JSON or CSV is written while it is sent.
+ *
+ * @param version version of the program, which determines the JSON and the selection of metrics
+ */
+public record RunMetricsRoute(
+    Runs runs, RequestExecutor executor, HttpLimits limits, String version) {
   private static final String POINTS = "points";
-  private static final int NOT_MODIFIED = 304;
-
-  private final Runs runs;
-  private final RequestExecutor executor;
-  private final HttpLimits limits;
-  private final String version;
-
-  /**
-   * Creates the route.
-   *
-   * @param version version of the program, which determines the JSON and the selection of metrics
-   */
-  public RunMetricsRoute(Runs runs, RequestExecutor executor, HttpLimits limits, String version) {
-    this.version = version;
-    this.runs = runs;
-    this.executor = executor;
-    this.limits = limits;
-  }
 
   public void addTo(RouteHandlers handlers) {
     handlers.onEventLoop(Route.RUN_METRICS, this::send);
@@ -49,34 +35,28 @@ public final class RunMetricsRoute {
 
   private void send(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.RUN_METRICS, routing, new byte[0]);
-    Context context = routing.vertx().getOrCreateContext();
-    HttpServerResponse response = routing.response();
-    ResponseOutputStream out =
-        new ResponseOutputStream(context, routing.request(), limits.bodyTimeout());
+
     ResponseOptions options = request.options();
-    executor
-        .execute(
-            context,
-            () -> {
-              MetricSource metrics = metrics(request);
-              Optional<String> tag = tag(metrics, options);
-              if (tag.filter(options::knows).isPresent()) {
-                response.putHeader("ETag", tag.get());
-                return false;
-              }
-              // Not earlier: until then, a failure can still become an error response.
-              out.beforeFirstByte(() -> putHeaders(response, options, tag));
-              OutputStream body = options.gzip() ? new GZIPOutputStream(out) : out;
-              if (options.csv()) {
-                MetricsCsv.write(metrics, body);
-              } else {
-                write(metrics, options.pretty(), body);
-              }
-              out.flush();
-              return true;
-            })
-        .onSuccess(changed -> (changed ? response : response.setStatusCode(NOT_MODIFIED)).end())
-        .onFailure(routing::fail);
+    ResponseOutputStream.stream(
+        routing,
+        executor,
+        limits,
+        (out, response) -> {
+          MetricSource metrics = metrics(request);
+          Optional<String> tag = tag(metrics, options);
+          if (tag.filter(options::knows).isPresent()) {
+            response.putHeader("ETag", tag.get());
+            return false;
+          }
+          out.beforeFirstByte(() -> putHeaders(response, options, tag));
+          OutputStream body = options.gzip() ? new GZIPOutputStream(out) : out;
+          if (options.csv()) {
+            MetricsCsv.write(metrics, body);
+          } else {
+            write(metrics, options.pretty(), body);
+          }
+          return true;
+        });
   }
 
   /** Only the metrics of an ended run have a tag. */

@@ -21,20 +21,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Routes that submit, list and remove runs, and that show their logs. */
-public final class RunRoutes {
+public record RunRoutes(Runs runs) {
   private static final int OK = 200;
-  private static final int ACCEPTED = 202;
   private static final String ALL_TRIALS = "all";
   private static final int DEFAULT_RUNS = 50;
   private static final int MAX_RUNS = 500;
   private static final int DEFAULT_LOG_LINES = 500;
   private static final int MAX_LOG_LINES = 10_000;
-
-  private final Runs runs;
-
-  public RunRoutes(Runs runs) {
-    this.runs = runs;
-  }
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
@@ -53,7 +46,7 @@ public final class RunRoutes {
     ModelType model = ModelType.parseUnlessAuto(request.pathParameter("task_type")).orElse(null);
     TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
     SubmitAnswer accepted = runs.submit(model, settings, request.idempotencyKey());
-    return RouteResponse.of(ACCEPTED, accepted).withLocation(accepted.location());
+    return RouteResponse.accepted(accepted).withLocation(accepted.location());
   }
 
   private RouteResponse listAsAsked(RouteRequest request) {

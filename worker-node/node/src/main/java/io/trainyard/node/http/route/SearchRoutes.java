@@ -11,14 +11,7 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Searches;
 
 /** Routes for searches. */
-public final class SearchRoutes {
-  private static final int ACCEPTED = 202;
-
-  private final Searches searches;
-
-  public SearchRoutes(Searches searches) {
-    this.searches = searches;
-  }
+public record SearchRoutes(Searches searches) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
@@ -35,7 +28,7 @@ public final class SearchRoutes {
   private RouteResponse submit(RouteRequest request) {
     SearchView search =
         searches.submit(request.json(SearchRequest.class), request.idempotencyKey());
-    return RouteResponse.of(ACCEPTED, search).withLocation(Route.SEARCH.with(search.searchId()));
+    return RouteResponse.accepted(search).withLocation(Route.SEARCH.with(search.searchId()));
   }
 
   private RouteResponse remove(RouteRequest request) {
@@ -44,7 +37,7 @@ public final class SearchRoutes {
   }
 
   private RouteResponse control(RouteRequest request, SearchAction action) {
-    return RouteResponse.of(ACCEPTED, searches.control(search(request), action));
+    return RouteResponse.accepted(searches.control(search(request), action));
   }
 
   private static String search(RouteRequest request) {

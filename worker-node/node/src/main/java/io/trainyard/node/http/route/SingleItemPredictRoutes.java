@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /** The routes that classify one item, and show what a model needs and how it answers. */
-public final class SingleItemPredictRoutes {
+public record SingleItemPredictRoutes(Predictor predictor) {
   public static final Set<String> PICTURE_TYPES =
       Set.of(
           "image/png",
@@ -34,34 +34,23 @@ public final class SingleItemPredictRoutes {
   /** The highest number of a class, whose numbers are stored in two bytes. */
   private static final int MAX_CLASS = 65_535;
 
-  private static final int MAX_PICTURE_BYTES = PictureUse.MAX_FILE_BYTES;
-
   /** Long enough for the first prediction, which loads the maths library. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  private final Predictor predictor;
-
-  public SingleItemPredictRoutes(Predictor predictor) {
-    this.predictor = predictor;
-  }
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
         Route.MODEL_PREDICT,
         executors::forItem,
         PICTURE_TYPES,
-        MAX_PICTURE_BYTES,
+        PictureUse.MAX_FILE_BYTES,
         TIMEOUT,
         this::predict);
-    handlers.onExecutorWithFile(
+    handlers.onExecutor(
         Route.MODEL_INPUTS,
         executors.rows(),
-        Set.of(),
-        0,
         TIMEOUT,
         request -> predictor.inputs(request.pathParameter("model")));
-    handlers.onExecutorWithFile(
-        Route.MODEL_TEST_ITEMS, executors.predictions(), Set.of(), 0, TIMEOUT, this::testItems);
+    handlers.onExecutor(Route.MODEL_TEST_ITEMS, executors.predictions(), TIMEOUT, this::testItems);
   }
 
   private SampleList testItems(RouteRequest request) throws IOException {

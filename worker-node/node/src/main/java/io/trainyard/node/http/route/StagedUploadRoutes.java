@@ -3,7 +3,6 @@ package io.trainyard.node.http.route;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.StagedUpload;
-import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
@@ -12,15 +11,7 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Uploads;
 
 /** Routes for uploads that are not published yet. Receiving their files is a separate class. */
-public final class StagedUploadRoutes {
-  private static final int CREATED = 201;
-  private static final int OK = 200;
-
-  private final Uploads uploads;
-
-  public StagedUploadRoutes(Uploads uploads) {
-    this.uploads = uploads;
-  }
+public record StagedUploadRoutes(Uploads uploads) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers
@@ -40,9 +31,7 @@ public final class StagedUploadRoutes {
 
   private RouteResponse publish(RouteRequest request) {
     PublishRequest options = request.json(PublishRequest.class, PublishRequest.STRICT);
-    StoreAnswer stored = uploads.publish(request.pathParameter("upload"), options);
-    int status = stored.status().equals("stored") ? CREATED : OK;
-    return RouteResponse.of(status, stored).withLocation(Route.DATASET.with(stored.id()));
+    return RouteResponse.stored(uploads.publish(request.pathParameter("upload"), options));
   }
 
   private RouteResponse discard(RouteRequest request) {

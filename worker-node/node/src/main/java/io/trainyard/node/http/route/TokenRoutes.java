@@ -10,7 +10,6 @@ import io.trainyard.node.service.Tokens;
 
 /** The routes that create, list and revoke predict tokens. */
 public record TokenRoutes(Tokens tokens) {
-  private static final int CREATED = 201;
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
@@ -20,7 +19,7 @@ public record TokenRoutes(Tokens tokens) {
   }
 
   private RouteResponse create(RouteRequest request) {
-    return RouteResponse.of(CREATED, tokens.create(request.json(TokenRequest.class)));
+    return RouteResponse.created(tokens.create(request.json(TokenRequest.class)));
   }
 
   private RouteResponse revoke(RouteRequest request) {

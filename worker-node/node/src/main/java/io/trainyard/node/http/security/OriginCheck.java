@@ -7,14 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects requests from pages of other sites, even GETs, because some of them change data. */
-final class OriginCheck {
+record OriginCheck(HostCheck hosts) {
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
-
-  private final HostCheck hosts;
-
-  OriginCheck(HostCheck hosts) {
-    this.hosts = hosts;
-  }
 
   void check(HttpServerRequest request) {
     for (String origin : request.headers().getAll("Origin")) {

@@ -6,18 +6,10 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 
 /** Checks the access token. The error message contains a curl command that works. */
-final class TokenCheck {
+record TokenCheck(ServerAccessToken token, String headerFile) {
   static final String CHALLENGE = "Bearer realm=\"trainyard\"";
 
   private static final String SAFE_PATH = "/[A-Za-z0-9/_.-]*";
-
-  private final ServerAccessToken token;
-  private final String headerFile;
-
-  TokenCheck(ServerAccessToken token, String headerFile) {
-    this.token = token;
-    this.headerFile = headerFile;
-  }
 
   boolean accepts(HttpServerRequest request) {
     List<String> given = request.headers().getAll("Authorization");

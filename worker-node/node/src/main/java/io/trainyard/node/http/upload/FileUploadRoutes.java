@@ -2,10 +2,10 @@ package io.trainyard.node.http.upload;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.StagedUpload;
-import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.http.QueryParameterCheck;
+import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.ClusterImportExport;
@@ -19,29 +19,14 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 
 /**
  * The routes that receive files: new datasets, uploads for a preview, and imports. The files are
  * saved to disk, processed, and deleted in any case. Event loop only.
  */
-public final class FileUploadRoutes {
-  private static final int CREATED = 201;
-  private static final int OK = 200;
-
-  private final Datasets datasets;
-  private final Uploads uploads;
-  private final ClusterImportExport transfers;
-  private final RequestFolders folders;
-
-  public FileUploadRoutes(
-      Datasets datasets, Uploads uploads, ClusterImportExport transfers, RequestFolders folders) {
-    this.datasets = datasets;
-    this.uploads = uploads;
-    this.transfers = transfers;
-    this.folders = folders;
-  }
+public record FileUploadRoutes(
+    Datasets datasets, Uploads uploads, ClusterImportExport transfers, RequestFolders folders) {
 
   public void addTo(RouteHandlers handlers) {
     handlers
@@ -69,15 +54,13 @@ public final class FileUploadRoutes {
   }
 
   private RouteResponse add(MultiMap fields, Map<UploadPartName, UploadedFile> files) {
-    StoreAnswer stored = datasets.add(UploadForm.read(fields, files));
-    int status = stored.status().equals("stored") ? CREATED : OK;
-    return RouteResponse.of(status, stored).withLocation(Route.DATASET.with(stored.id()));
+    return RouteResponse.stored(datasets.add(UploadForm.read(fields, files)));
   }
 
   private RouteResponse stage(DatasetUpload form, boolean ask) {
     StagedUpload staged =
         uploads.stage(new DatasetUpload(form.name(), form.content(), form.options(), ask));
-    return RouteResponse.of(CREATED, staged).withLocation(Route.UPLOAD.with(staged.id()));
+    return RouteResponse.created(staged).withLocation(Route.UPLOAD.with(staged.id()));
   }
 
   private RouteResponse importFile(MultiMap fields, Map<UploadPartName, UploadedFile> files)
@@ -88,7 +71,10 @@ public final class FileUploadRoutes {
   private void receiveMultipart(Route route, RoutingContext routing, Receiver receiver) {
     HttpServerRequest request = routing.request();
     QueryParameterCheck.check(route, routing.queryParams());
-    checkMediaType(request);
+    if (!RequestBodyReader.isForm(request)) {
+      throw new TrainyardException(
+          ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Send the files as multipart/form-data (curl -F).");
+    }
     request.setExpectMultipart(true);
     folders
         .withFolder(routing, folder -> receiveInto(folder, routing, receiver))
@@ -107,13 +93,5 @@ public final class FileUploadRoutes {
                 folders.execute(
                     routing,
                     () -> receiver.handle(routing.request().formAttributes(), parts.files())));
-  }
-
-  private static void checkMediaType(HttpServerRequest request) {
-    String type = request.getHeader("Content-Type");
-    if (type == null || !type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data")) {
-      throw new TrainyardException(
-          ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Send the files as multipart/form-data (curl -F).");
-    }
   }
 }

@@ -12,22 +12,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Gives requests with large bodies a folder on disk until they are answered. Event loop only. */
-public final class RequestFolders {
+public record RequestFolders(
+    UploadTempFolder tempFolder, RequestExecutor executor, HttpLimits limits, long maxBytes) {
   /** Maximum size of a multipart body beyond its files. */
   private static final long MAX_FRAMING_BYTES = 100_000;
-
-  private final UploadTempFolder tempFolder;
-  private final RequestExecutor executor;
-  private final HttpLimits limits;
-  private final long maxBytes;
-
-  public RequestFolders(
-      UploadTempFolder tempFolder, RequestExecutor executor, HttpLimits limits, long maxBytes) {
-    this.tempFolder = tempFolder;
-    this.executor = executor;
-    this.limits = limits;
-    this.maxBytes = maxBytes;
-  }
 
   /**
    * Does the work with a new folder and deletes it afterwards. The request is paused until the work

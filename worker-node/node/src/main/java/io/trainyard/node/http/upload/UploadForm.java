@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the fields and files of a multipart form and combines them to an upload. */
-final class UploadForm {
+record UploadForm(Map<UploadPartName, UploadedFile> files) {
   private static final String NAME = "name";
   private static final Set<UploadPartName> IDX =
       EnumSet.of(
@@ -29,12 +29,6 @@ final class UploadForm {
       EnumSet.of(UploadPartName.TABLE, UploadPartName.TEST_TABLE);
   private static final Set<UploadPartName> PICTURES =
       EnumSet.of(UploadPartName.PICTURES, UploadPartName.TEST_PICTURES);
-
-  private final Map<UploadPartName, UploadedFile> files;
-
-  private UploadForm(Map<UploadPartName, UploadedFile> files) {
-    this.files = files;
-  }
 
   /** Reads the form of a dataset. Throws INVALID_REQUEST that names the wrong part. */
   static DatasetUpload read(MultiMap fields, Map<UploadPartName, UploadedFile> files) {

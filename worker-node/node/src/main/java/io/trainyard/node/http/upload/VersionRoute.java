@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -31,13 +30,10 @@ import java.util.Set;
 record VersionRoute(Datasets datasets, RequestFolders folders) {
   private static final String CHANGES = "changes";
   private static final int MAX_CHANGES_MEGABYTES = 16;
-  private static final int CREATED = 201;
 
   void handle(RoutingContext routing) {
     QueryParameterCheck.check(Route.DATASET_VERSION_ADD, routing.queryParams());
-    String type =
-        String.valueOf(routing.request().getHeader("Content-Type")).toLowerCase(Locale.ROOT);
-    boolean form = type.startsWith("multipart/form-data");
+    boolean form = RequestBodyReader.isForm(routing.request());
     if (!form && !RequestBodyReader.isJson(routing.request())) {
       throw new TrainyardException(
           ErrorCode.UNSUPPORTED_MEDIA_TYPE,
@@ -73,7 +69,7 @@ record VersionRoute(Datasets datasets, RequestFolders folders) {
                               changes(routing, form, json),
                               files,
                               folder);
-                      return RouteResponse.of(CREATED, answer)
+                      return RouteResponse.created(answer)
                           .withLocation(Route.DATASET.with(answer.dataset().id()));
                     }));
   }

@@ -3,15 +3,16 @@ package io.trainyard.node.master.assessment;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.data.item.Split;
+import io.trainyard.node.service.NotFound;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -100,16 +101,11 @@ public final class AssessedItemLoader {
     if (places.isEmpty()) {
       return List.of();
     }
-    try {
-      SampleList found =
-          items.at(dataset, split, places.stream().map(Place::index).toList(), pictureSide);
-      columns = found.columns();
-      return found.samples();
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
-        throw e;
-      }
-      return List.of();
-    }
+    List<Long> positions = places.stream().map(Place::index).toList();
+    Optional<SampleList> found =
+        NotFound.asEmpty(
+            ErrorCode.DATASET_NOT_FOUND, () -> items.at(dataset, split, positions, pictureSide));
+    found.ifPresent(list -> columns = list.columns());
+    return found.map(SampleList::samples).orElse(List.of());
   }
 }

@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
@@ -14,16 +13,16 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
-import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.master.predict.ModelFileReference;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Assessments;
+import io.trainyard.node.service.NotFound;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.ref.SoftReference;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class AssessmentService implements Assessments {
 
   private final Supplier<RunRegistry> registry;
-  private final StoredModelLoader.Blobs blobs;
+  private final StoredFiles blobs;
   private final AssessedItemLoader.Items items;
   private final Function<String, List<String>> warnings;
   private final ImprovementFinder improvements;
@@ -54,7 +53,7 @@ public final class AssessmentService implements Assessments {
    */
   public AssessmentService(
       Supplier<RunRegistry> registry,
-      StoredModelLoader.Blobs blobs,
+      StoredFiles blobs,
       AssessedItemLoader.Items items,
       Function<String, List<String>> warnings,
       Function<String, Optional<VersionChain>> versions) {
@@ -127,37 +126,25 @@ public final class AssessmentService implements Assessments {
     RunResult result = Objects.requireNonNull(run.result());
     Stored stored = last.get();
     if (stored == null || !stored.result().equals(result)) {
-      stored = read(run, result);
+      stored =
+          blobs
+              .withCopy(result.modelId(), file -> read(result, file))
+              .orElseThrow(() -> ModelFileReference.missingFile(run));
       last = new SoftReference<>(stored);
     }
     return stored;
   }
 
-  private Stored read(Run run, RunResult result) throws IOException {
-    Path copy = Files.createTempFile("trainyard-assessment", ".zip");
-    try {
-      download(run, result.modelId(), copy);
-      ModelProvenance provenance = ModelFile.readProvenance(copy);
-      Assessment stored =
-          ModelFile.readAssessment(copy, Assessment.class)
-              .orElseGet(() -> Assessment.of(result, provenance.labels()));
-      List<Finding> findings =
-          Stream.concat(leak(provenance.datasetId()).stream(), result.findings().stream()).toList();
-      return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
-    } finally {
-      PatientFiles.delete(copy);
-    }
-  }
-
-  private Optional<Finding> leak(String dataset) {
-    try {
-      return LeakFinding.of(warnings.apply(dataset));
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+  private Stored read(RunResult result, Path file) throws IOException {
+    ModelProvenance provenance = ModelFile.readProvenance(file);
+    Assessment stored =
+        ModelFile.readAssessment(file, Assessment.class)
+            .orElseGet(() -> Assessment.of(result, provenance.labels()));
+    Optional<Finding> leak =
+        NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> warnings.apply(provenance.datasetId()))
+            .flatMap(LeakFinding::of);
+    List<Finding> findings = Stream.concat(leak.stream(), result.findings().stream()).toList();
+    return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
   }
 
   @Override
@@ -165,15 +152,5 @@ public final class AssessmentService implements Assessments {
     return new SimilarPictures(
         positions.dataset(),
         new AssessedItemLoader(items, positions.dataset()).filled(positions.pictures()));
-  }
-
-  private void download(Run run, String modelId, Path copy) throws IOException {
-    try (OutputStream out = Files.newOutputStream(copy)) {
-      if (!blobs.copyTo(modelId, out)) {
-        throw new TrainyardException(
-            ErrorCode.MODEL_NOT_FOUND,
-            "The file of run " + run.id() + "'s model does not exist any more.");
-      }
-    }
   }
 }

@@ -8,9 +8,9 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.ImprovementWords;
 import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.PairedAnswers;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
-import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares a model with one of an earlier version of its dataset. Blocking; thread-safe. */
 public record ImprovementFinder(
-    StoredModelLoader.Blobs answers, Function<String, Optional<VersionChain>> datasets) {
+    StoredFiles answers, Function<String, Optional<VersionChain>> datasets) {
   /** For each version. */
   private static final int MOST_OTHERS = 5;
 

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.node.dataset.NoteCodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +22,7 @@ final class LeakFinding {
 
   static Optional<Finding> of(List<String> datasetWarnings) {
     List<List<Object>> leaks =
-        datasetWarnings.stream()
-            .flatMap(warning -> ImportNote.find(warning).stream())
-            .filter(found -> LEAKS.contains(found.note()))
-            .map(ImportNote.Found::values)
-            .toList();
+        NoteCodes.find(LEAKS, datasetWarnings).stream().map(ImportNote.Found::values).toList();
     return leaks.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -103,12 +103,7 @@ final class DispatchPlan {
   static Map<String, Integer> unassignedSlots(
       RunRegistry registry, List<Heartbeat.OfWorker> workers) {
     Map<String, Integer> taken = new HashMap<>();
-    for (String runId : registry.dispatched()) {
-      registry
-          .find(runId)
-          .map(run -> workerOf(run.phase()))
-          .ifPresent(id -> taken.merge(id, 1, Integer::sum));
-    }
+    registry.dispatchedRuns().forEach(run -> taken.merge(workerOf(run.phase()), 1, Integer::sum));
     Map<String, Integer> free = new HashMap<>();
     for (Heartbeat.OfWorker worker : workers) {
       String id = worker.owner().workerId();

@@ -78,9 +78,7 @@ final class Dispatcher {
   }
 
   private List<Heartbeat.OfWorker> availableWorkers() {
-    return workers.all().stream()
-        .filter(workers::isUp)
-        .map(WorkerRegistry.ReceivedHeartbeat::heartbeat)
+    return workers.up().stream()
         .filter(w -> w.foldedOffset() >= declinedOffsets.getOrDefault(w.owner().workerId(), -1L))
         .toList();
   }

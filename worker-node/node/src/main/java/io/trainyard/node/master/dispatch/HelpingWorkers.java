@@ -59,8 +59,8 @@ final class HelpingWorkers {
 
   /** Whether the worker helps with a user's run, or may still join one. */
   boolean mayHelp(String workerId, RunRegistry registry) {
-    return registry.dispatched().stream()
-        .flatMap(runId -> registry.find(runId).stream())
+    return registry
+        .dispatchedRuns()
         .anyMatch(run -> isOpenTo(workerId, run) && mayHelp(workerId, run));
   }
 

@@ -19,28 +19,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
-public final class WaitReasons {
+public record WaitReasons(
+    DatasetReadiness datasets,
+    WeightsReadiness weights,
+    WorkerRegistry workers,
+    RetryBackoff retryBackoff,
+    BooleanSupplier workerIsStarting) {
   /** The format that counts for a worker of 0.3.0 or older. */
   private static final int UNSTATED = 3;
-
-  private final DatasetReadiness datasets;
-  private final WeightsReadiness weights;
-  private final WorkerRegistry workers;
-  private final RetryBackoff retryBackoff;
-  private final BooleanSupplier workerIsStarting;
-
-  WaitReasons(
-      DatasetReadiness datasets,
-      WeightsReadiness weights,
-      WorkerRegistry workers,
-      RetryBackoff retryBackoff,
-      BooleanSupplier workerIsStarting) {
-    this.workerIsStarting = workerIsStarting;
-    this.datasets = datasets;
-    this.weights = weights;
-    this.workers = workers;
-    this.retryBackoff = retryBackoff;
-  }
 
   /** The dataset of a run that may start now; empty if it has to wait. */
   Optional<String> readyDataset(Run run) {
@@ -114,14 +100,13 @@ public final class WaitReasons {
   }
 
   private StateExplanation explainSlots(Run run, String datasetId, RunRegistry registry) {
-    List<WorkerRegistry.ReceivedHeartbeat> up =
-        workers.all().stream().filter(workers::isUp).toList();
+    List<Heartbeat.OfWorker> up = workers.up();
     long live = up.size();
     if (live == 0) {
       return StateExplanation.of(
           workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
     }
-    if (up.stream().noneMatch(one -> canRead(one.heartbeat(), datasetId))) {
+    if (up.stream().noneMatch(one -> canRead(one, datasetId))) {
       return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Counts how many predictions agree with the classes in a file. Not thread-safe. */
 final class ClassAgreement implements Agreement {
   private static final int FEWEST_CASES = 10;
+  private static final int RARE_ONE_IN = 5;
 
   private final CategoryCells classes;
   private final ItemSink.LabelColumn column;
@@ -53,10 +54,14 @@ final class ClassAgreement implements Agreement {
             .toList();
   }
 
+  static boolean isRare(long cases, long items) {
+    return cases >= FEWEST_CASES && RARE_ONE_IN * cases <= items;
+  }
+
   /** A threshold that finds a rare class lowers the share of right answers. */
   private Stream<String> ofRareClass(int rare) {
     long cases = pairs[rare][0] + pairs[rare][1];
-    return cases < FEWEST_CASES || 5 * cases > known
+    return !isRare(cases, known)
         ? Stream.empty()
         : Stream.of(
             "They find %d of the %d cases of \"%s\", with %d false alarms."

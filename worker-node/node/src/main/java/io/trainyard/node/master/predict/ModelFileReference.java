@@ -60,4 +60,10 @@ public record ModelFileReference(
                 ? "."
                 : " yet; it saves one at the end of each epoch at the latest."));
   }
+
+  public static TrainyardException missingFile(Run run) {
+    return new TrainyardException(
+        ErrorCode.MODEL_NOT_FOUND,
+        "The file of run " + run.id() + "'s model does not exist any more.");
+  }
 }

@@ -140,8 +140,7 @@ final class PredictionBatch implements ItemSink {
       if (e.code().type() != ErrorType.USER) {
         throw e;
       }
-      String error = e.problem().detail();
-      entries.add(new Entry(name, cells, null, error));
+      entries.add(new Entry(name, cells, null, e.problem().detail()));
     }
     if (entries.size() >= model.batchSize()) {
       predict();

@@ -19,7 +19,6 @@ import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
-import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
@@ -37,18 +36,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Classifies items with stored models. Blocking; safe for use by any thread. */
-public final class PredictionService implements Predictor {
+public record PredictionService(
+    Supplier<RunRegistry> registry,
+    StoredNetworks networks,
+    Function<String, DatasetManifest> manifests,
+    TestData testData,
+    LongSupplier nanoTime,
+    boolean isStrict)
+    implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
 
   /** Limits memory: an LSTM stores its state after each row. */
   private static final int MAX_ITEM_SIZE = 1_000_000;
-
-  private final Supplier<RunRegistry> registry;
-  private final StoredNetworks networks;
-  private final Function<String, DatasetManifest> manifests;
-  private final TestData testData;
-  private final LongSupplier nanoTime;
-  private final boolean strict;
 
   /**
    * Creates the service.
@@ -65,26 +64,18 @@ public final class PredictionService implements Predictor {
       TestData testData,
       Executor mathsThread,
       LongSupplier nanoTime) {
-    this.registry = registry;
-    this.networks = new StoredNetworks(loader, encoder, mathsThread);
-    this.manifests = manifests;
-    this.testData = testData;
-    this.nanoTime = nanoTime;
-    this.strict = false;
-  }
-
-  private PredictionService(PredictionService lenient) {
-    this.registry = lenient.registry;
-    this.networks = lenient.networks;
-    this.manifests = lenient.manifests;
-    this.testData = lenient.testData;
-    this.nanoTime = lenient.nanoTime;
-    this.strict = true;
+    this(
+        registry,
+        new StoredNetworks(loader, encoder, mathsThread),
+        manifests,
+        testData,
+        nanoTime,
+        false);
   }
 
   @Override
   public Predictor strict() {
-    return new PredictionService(this);
+    return new PredictionService(registry, networks, manifests, testData, nanoTime, true);
   }
 
   @Override
@@ -93,7 +84,7 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     ItemPreparer preparer = preparerOf(open.provenance());
     preparer.checkKind(item.getClass());
-    PreparedItem prepared = strict ? preparer.prepare(item).strictly() : preparer.prepare(item);
+    PreparedItem prepared = isStrict ? preparer.prepare(item).strictly() : preparer.prepare(item);
     StoredNetworks.Answer answer = networks.predict(open, List.of(prepared.content())).get(0);
     ItemPrediction prediction = Answers.of(open, "1", prepared, answer, answer.numbers().length);
     if (prediction.error() != null) {
@@ -164,14 +155,14 @@ public final class PredictionService implements Predictor {
     Optional<WholeTables> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
       ModelInUse inUse = networks.inUse(open);
-      WholeTableAnswers answers = new WholeTableAnswers(receiver, strict);
+      WholeTableAnswers answers = new WholeTableAnswers(receiver, isStrict);
       List<String> notes = answers.answer(whole.get(), inUse, items, preparer);
       return open.toList(List.of(), notes, millisecondsSince(start)).withTotals(answers.totals());
     }
     if (receiver.onlyTotals()) {
       throw WholeTables.withoutTotals();
     }
-    PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
+    PredictionBatch batch = new PredictionBatch(networks, open, top, isStrict, receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));
     batch.flush();
     notes.addAll(batch.notes());
@@ -182,8 +173,7 @@ public final class PredictionService implements Predictor {
   private static List<String> read(
       Items items, ItemPreparer preparer, List<String> classes, ItemSink sink) throws IOException {
     if (items instanceof Items.Table table) {
-      DatasetFile file = new DatasetFile(table.file().path(), table.file().name());
-      return preparer.read(file, table.scratch(), classes, sink);
+      return preparer.read(table.file().asDatasetFile(), table.scratch(), classes, sink);
     }
     Items.Listed listed = (Items.Listed) items;
     preparer.checkKind(listed.kind());

@@ -1,15 +1,14 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.PredictingModel;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.node.cache.StoredFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import java.util.function.LongConsumer;
  * Loads models and checkpoints from the blob store through a temporary file, so that only the
  * parameters use memory. Blocking; safe for use by any thread.
  */
-public final class StoredModelLoader {
+public record StoredModelLoader(StoredFiles blobs) {
   /** A checkpoint contains three numbers of 4 bytes for each parameter; some have four. */
   private static final long BYTES_PER_PARAMETER = 12;
 
@@ -31,19 +30,6 @@ public final class StoredModelLoader {
   /** Larger files are not even copied. */
   static final long MAX_BYTES = ModelCache.MAX_PARAMETERS * MOST_BYTES_PER_PARAMETER + OTHER_BYTES;
 
-  private final Blobs blobs;
-
-  /** The stored files. */
-  @FunctionalInterface
-  public interface Blobs {
-    /** Writes a file, each part verified; returns false if it does not exist. */
-    boolean copyTo(String id, OutputStream out) throws IOException;
-  }
-
-  public StoredModelLoader(Blobs blobs) {
-    this.blobs = blobs;
-  }
-
   /**
    * Loads a model; empty if its file does not exist any more.
    *
@@ -54,20 +40,7 @@ public final class StoredModelLoader {
     if (reference.bytes() > MAX_BYTES) {
       throw TrainedModel.tooLargeForPrediction();
     }
-    Path copy = Files.createTempFile("trainyard-model", ".zip");
-    try {
-      return download(reference, copy)
-          ? Optional.of(read(reference, copy, makeRoom))
-          : Optional.empty();
-    } finally {
-      PatientFiles.delete(copy);
-    }
-  }
-
-  private boolean download(ModelFileReference reference, Path copy) throws IOException {
-    try (OutputStream out = Files.newOutputStream(copy)) {
-      return blobs.copyTo(reference.blobId(), out);
-    }
+    return blobs.withCopy(reference.blobId(), copy -> read(reference, copy, makeRoom));
   }
 
   private static PredictingModel read(

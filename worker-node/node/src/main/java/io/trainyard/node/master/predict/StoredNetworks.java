@@ -1,8 +1,6 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.InputColumn;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.familiarity.Familiarity;
@@ -58,7 +56,7 @@ final class StoredNetworks {
           Optional<OpenModel> found = tryOpen(file);
           return found.isPresent()
               ? found.get()
-              : tryOpen(newest.get()).orElseThrow(() -> missing(file));
+              : tryOpen(newest.get()).orElseThrow(() -> ModelFileReference.missingFile(file.run()));
         });
   }
 
@@ -98,7 +96,9 @@ final class StoredNetworks {
     return onMathsThread(
         () ->
             // Predictions with other models may have removed it from memory.
-            load(model.file()).orElseThrow(() -> missing(model.file())).predictNumbers(items));
+            load(model.file())
+                .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))
+                .predictNumbers(items));
   }
 
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {
@@ -134,12 +134,6 @@ final class StoredNetworks {
     Optional<PredictingModel> fresh = loader.load(file, cache::evictFor);
     fresh.ifPresent(model -> cache.add(file.blobId(), model));
     return fresh;
-  }
-
-  private static TrainyardException missing(ModelFileReference file) {
-    return new TrainyardException(
-        ErrorCode.MODEL_NOT_FOUND,
-        "The file of run " + file.run().id() + "'s model does not exist any more.");
   }
 
   private <T> T onMathsThread(Callable<T> work) {

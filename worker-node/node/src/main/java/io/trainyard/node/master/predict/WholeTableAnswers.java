@@ -42,8 +42,7 @@ final class WholeTableAnswers implements WholeTables.Answers {
   List<String> answer(WholeTables kind, ModelInUse model, Items items, ItemPreparer preparer)
       throws IOException {
     if (items instanceof Items.Table table) {
-      DatasetFile file = new DatasetFile(table.file().path(), table.file().name());
-      kind.answer(model, file, table.scratch(), this);
+      kind.answer(model, table.file().asDatasetFile(), table.scratch(), this);
       return notes;
     }
     Path scratch = Files.createTempDirectory("trainyard-rows");

@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.helper.JobBoard;
@@ -19,26 +18,12 @@ import org.slf4j.LoggerFactory;
  * Loads what an attempt trains on: its dataset, or the embeddings of it, which it first has
  * computed if they are missing. For the training thread.
  */
-final class AttemptDataLoader {
+record AttemptDataLoader(
+    AttemptSpec attemptSpec,
+    EngineTrainingBackend.TrainingResources resources,
+    RunReporter reporter,
+    TrainingControl control) {
   private static final Logger LOG = LoggerFactory.getLogger(AttemptDataLoader.class);
-
-  private final AttemptSpec attemptSpec;
-  private final DatasetLoader data;
-  private final RunDatasets datasets;
-  private final RunReporter reporter;
-  private final TrainingControl control;
-
-  AttemptDataLoader(
-      AttemptSpec attemptSpec,
-      EngineTrainingBackend.TrainingResources resources,
-      RunReporter reporter,
-      TrainingControl control) {
-    this.attemptSpec = attemptSpec;
-    this.data = resources.data();
-    this.datasets = new RunDatasets(resources);
-    this.reporter = reporter;
-    this.control = control;
-  }
 
   LoadedDataset load(ModelProvenance submitted) {
     reporter.enterPhase(RunProgress.Phase.LOADING);
@@ -47,10 +32,12 @@ final class AttemptDataLoader {
 
   private LoadedDataset loadItems() {
     LoadedDataset dataset =
-        data.load(
-            attemptSpec.datasetId(), (chunks, total) -> chunkLoaded(), control::retryUntilStop);
+        resources
+            .data()
+            .load(
+                attemptSpec.datasetId(), (chunks, total) -> chunkLoaded(), control::retryUntilStop);
     reporter.info(loaded(dataset));
-    LOG.info(data.describeReads(dataset));
+    LOG.info(resources.data().describeReads(dataset));
     return dataset;
   }
 
@@ -62,12 +49,15 @@ final class AttemptDataLoader {
   }
 
   private LoadedDataset loadEncoded(Embedding embedding) {
-    DatasetManifest manifest = control.retryUntilStop(() -> data.manifest(attemptSpec.datasetId()));
-    EncodedDataset encoded = datasets.encoded(manifest, embedding, control::retryUntilStop);
+    DatasetManifest manifest =
+        control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
+    EncodedDataset encoded =
+        new RunDatasets(resources).encoded(manifest, embedding, control::retryUntilStop);
     try (encoded) {
       encodeMissing(encoded, manifest.items());
     }
-    LoadedDataset dataset = data.load(manifest, encoded::chunks, (chunks, total) -> chunkLoaded());
+    LoadedDataset dataset =
+        resources.data().load(manifest, encoded::chunks, (chunks, total) -> chunkLoaded());
     if (dataset.streamed()) {
       reporter.info("streams the embeddings: they do not fit into this worker's memory limit");
     }
@@ -83,8 +73,12 @@ final class AttemptDataLoader {
       return;
     }
     reporter.encoding(tally.progress());
-    JobBoard board = datasets.board(attemptSpec.runId(), attemptSpec.attempt());
-    new JobOwner(board, encoded, new EncodingListener(missing, tally), System::nanoTime)
+    JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
+    new JobOwner(
+            board,
+            encoded,
+            new EncodingListener(missing, tally, reporter, control),
+            System::nanoTime)
         .finish(missing.keySet());
     reporter.info(tally.result());
     reporter.enterPhase(RunProgress.Phase.LOADING);
@@ -97,21 +91,16 @@ final class AttemptDataLoader {
     }
   }
 
-  private final class EncodingListener implements JobOwner.Listener {
-    private final Map<String, Integer> items;
-    private final EncodingTally tally;
-
-    EncodingListener(Map<String, Integer> items, EncodingTally tally) {
-      this.items = items;
-      this.tally = tally;
-    }
+  private record EncodingListener(
+      Map<String, Integer> items,
+      EncodingTally tally,
+      RunReporter reporter,
+      TrainingControl control)
+      implements JobOwner.Listener {
 
     @Override
     public void step() {
-      control.countStep();
-      if (control.isStopRequested()) {
-        throw new TrainingStoppedException();
-      }
+      control.step();
     }
 
     @Override

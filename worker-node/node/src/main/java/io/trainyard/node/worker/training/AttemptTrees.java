@@ -76,10 +76,7 @@ final class AttemptTrees implements JobOwner.Listener {
 
   @Override
   public void step() {
-    control.countStep();
-    if (control.isStopRequested()) {
-      throw new TrainingStoppedException();
-    }
+    control.step();
   }
 
   @Override

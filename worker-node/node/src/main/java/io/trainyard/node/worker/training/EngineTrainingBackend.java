@@ -9,6 +9,7 @@ import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
 import io.trainyard.node.worker.TrainingSession;
@@ -17,11 +18,11 @@ import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -114,20 +115,10 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     boolean helping = help.isActive();
     help.end();
     thread.shutdown();
-    if (helping) {
-      awaitLeaving();
+    if (helping && !ExecutorShutdown.await(thread, Duration.ofSeconds(1))) {
+      LOG.info("the helper did not leave in time; the run's own worker will notice");
     }
     resources.background().shutdown();
-  }
-
-  private void awaitLeaving() {
-    try {
-      if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
-        LOG.info("the helper did not leave in time; the run's own worker will notice");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private static String device(NativeReport engine) {

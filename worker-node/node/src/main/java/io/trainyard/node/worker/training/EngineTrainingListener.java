@@ -14,31 +14,16 @@ import io.trainyard.node.worker.TrainingSessionListener;
 import java.util.Locale;
 
 /** Forwards the engine's reports to the run's metrics, log, checkpoints and journal events. */
-final class EngineTrainingListener implements TrainingListener {
+record EngineTrainingListener(
+    RunReporter reporter,
+    TrainingControl control,
+    TrainingSessionListener listener,
+    CheckpointSaver checkpointSaver,
+    ValidationCurve curve,
+    Runnable beforeTest)
+    implements TrainingListener {
   /** Of more epochs, the log has only every tenth while they are quick. */
   private static final int MANY_EPOCHS = 30;
-
-  private final RunReporter reporter;
-  private final TrainingControl control;
-  private final TrainingSessionListener listener;
-  private final CheckpointSaver checkpointSaver;
-  private final ValidationCurve curve;
-  private final Runnable beforeTest;
-
-  EngineTrainingListener(
-      RunReporter reporter,
-      TrainingControl control,
-      TrainingSessionListener listener,
-      CheckpointSaver checkpointSaver,
-      ValidationCurve curve,
-      Runnable beforeTest) {
-    this.beforeTest = beforeTest;
-    this.curve = curve;
-    this.reporter = reporter;
-    this.control = control;
-    this.listener = listener;
-    this.checkpointSaver = checkpointSaver;
-  }
 
   @Override
   public void stepDone(TrainingPhase phase) {

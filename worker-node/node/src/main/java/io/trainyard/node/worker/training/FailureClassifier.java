@@ -21,63 +21,44 @@ final class FailureClassifier {
   private FailureClassifier() {}
 
   /** Whether another attempt would fail in the same way. */
-  static boolean isPermanent(RuntimeException failure) {
+  static boolean isPermanent(Throwable failure) {
     return failure instanceof CorruptDatasetException
         || failure instanceof UnsupportedShapeException
         || failure instanceof UnusableStartingStateException
+        || failure instanceof OutOfMemoryError
         || (failure instanceof TrainyardException known && known.code().type() == ErrorType.USER);
   }
 
   static SessionOutcome classify(Throwable failure, long iteration) {
-    if (failure instanceof CorruptDatasetException
-        || failure instanceof UnsupportedShapeException) {
-      return invalidData((TrainyardException) failure, iteration);
-    }
-    if (failure instanceof UnusableStartingStateException unusable) {
-      return new SessionOutcome.PermanentFailure(
-          new RunError(EndReasons.CORRUPT_CHECKPOINT, unusable.problem().detail()), iteration);
-    }
+    return isPermanent(failure)
+        ? new SessionOutcome.PermanentFailure(errorOf(failure), iteration)
+        : new SessionOutcome.TemporaryFailure(errorOf(failure), iteration);
+  }
+
+  private static RunError errorOf(Throwable failure) {
     if (failure instanceof TrainyardException known) {
-      return classifyByCode(known, iteration);
+      return new RunError(codeOf(known), known.problem().detail());
     }
     if (failure instanceof IOException) {
-      return new SessionOutcome.TemporaryFailure(
-          new RunError(EndReasons.OUTAGE, "The data cannot be read: " + failure.getMessage()),
-          iteration);
+      return new RunError(EndReasons.OUTAGE, "The data cannot be read: " + failure.getMessage());
     }
     LOG.error("the attempt failed unexpectedly", failure);
-    if (failure instanceof OutOfMemoryError) {
-      // ND4J reports exhausted memory outside the heap with this error; the JVM itself is fine.
-      return new SessionOutcome.PermanentFailure(
-          new RunError(
-              EndReasons.OUT_OF_MEMORY,
-              "The run needs more memory than the worker may use; a smaller batch size may help."),
-          iteration);
-    }
-    return new SessionOutcome.TemporaryFailure(
-        new RunError(EndReasons.INTERNAL, "The attempt failed unexpectedly: " + failure),
-        iteration);
+    // ND4J reports exhausted memory outside the heap with this error; the JVM itself is fine.
+    return failure instanceof OutOfMemoryError
+        ? new RunError(
+            EndReasons.OUT_OF_MEMORY,
+            "The run needs more memory than the worker may use; a smaller batch size may help.")
+        : new RunError(EndReasons.INTERNAL, "The attempt failed unexpectedly: " + failure);
   }
 
-  private static SessionOutcome invalidData(TrainyardException failure, long iteration) {
-    String code =
-        failure instanceof CorruptDatasetException
-            ? EndReasons.CORRUPT_DATASET
-            : EndReasons.UNSUPPORTED_SHAPE;
-    return new SessionOutcome.PermanentFailure(
-        new RunError(code, failure.problem().detail()), iteration);
-  }
-
-  private static SessionOutcome classifyByCode(TrainyardException failure, long iteration) {
-    ErrorType type = failure.code().type();
-    RunError error = new RunError(failure.code().name(), failure.problem().detail());
-    if (type == ErrorType.USER) {
-      return new SessionOutcome.PermanentFailure(error, iteration);
+  private static String codeOf(TrainyardException failure) {
+    if (failure instanceof CorruptDatasetException) {
+      return EndReasons.CORRUPT_DATASET;
+    } else if (failure instanceof UnsupportedShapeException) {
+      return EndReasons.UNSUPPORTED_SHAPE;
+    } else if (failure instanceof UnusableStartingStateException) {
+      return EndReasons.CORRUPT_CHECKPOINT;
     }
-    return new SessionOutcome.TemporaryFailure(
-        type == ErrorType.EXTERNAL
-            ? new RunError(EndReasons.OUTAGE, failure.problem().detail())
-            : error,
-        iteration);
+    return failure.code().type() == ErrorType.EXTERNAL ? EndReasons.OUTAGE : failure.code().name();
   }
 }

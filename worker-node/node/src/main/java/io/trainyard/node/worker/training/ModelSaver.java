@@ -25,17 +25,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
-final class ModelSaver {
+record ModelSaver(
+    VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights, DataChanges changes) {
   private static final double NANOS = 1e9;
-
-  private final VerifiedBlobs blobs;
-  private final ModelAssessor assessor;
-
-  ModelSaver(
-      VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights, DataChanges changes) {
-    this.blobs = blobs;
-    this.assessor = new ModelAssessor(curve, weights, changes);
-  }
 
   /** Stores a blob and checks what has been stored. */
   @FunctionalInterface
@@ -66,11 +58,12 @@ final class ModelSaver {
                 Math.toIntExact(finished.iteration()))
             .withMargin(finished.margin());
     ModelAssessor.Assessed judged =
-        assessor.assess(
-            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
-            job,
-            finished,
-            control);
+        new ModelAssessor(curve, weights, changes)
+            .assess(
+                new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
+                job,
+                finished,
+                control);
     boolean backtested = provenance.kind().wholeTables().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
     Optional<Assessment> assessment = judged.assessment();

@@ -34,12 +34,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Opens the dataset of a run, as it is or encoded, for its owner and its helpers. */
-final class RunDatasets implements HelperDatasetInfo.Loader {
-  private final EngineTrainingBackend.TrainingResources resources;
-
-  RunDatasets(EngineTrainingBackend.TrainingResources resources) {
-    this.resources = resources;
-  }
+record RunDatasets(EngineTrainingBackend.TrainingResources resources)
+    implements HelperDatasetInfo.Loader {
 
   /** Reads nothing yet. */
   EncodedDataset encoded(

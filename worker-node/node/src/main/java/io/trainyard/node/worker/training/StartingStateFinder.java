@@ -1,7 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.InvalidCheckpointException;
@@ -10,6 +10,7 @@ import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
@@ -17,9 +18,7 @@ import io.trainyard.store.blob.CorruptBlobException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +30,8 @@ import org.slf4j.LoggerFactory;
  * checkpoint or model that the run was submitted with, else a new network. Reads Cassandra
  * directly, not the cache. Blocking; throws if the store is unavailable. Thread-safe.
  */
-final class StartingStateFinder {
+record StartingStateFinder(BlobStore blobs) {
   private static final Logger LOG = LoggerFactory.getLogger(StartingStateFinder.class);
-
-  private final BlobStore blobs;
-
-  StartingStateFinder(BlobStore blobs) {
-    this.blobs = blobs;
-  }
 
   /**
    * @param submitted describes the run as it was submitted
@@ -46,7 +39,7 @@ final class StartingStateFinder {
    *     with cannot be used; starting with a new network instead would be a different run
    */
   StartingState find(AttemptSpec attemptSpec, ModelProvenance submitted) {
-    for (io.trainyard.contract.run.Checkpoint saved : attemptSpec.checkpoints()) {
+    for (Checkpoint saved : attemptSpec.checkpoints()) {
       try {
         TrainingCheckpoint checkpoint = readCheckpoint(saved);
         checkpoint.checkFits(attemptSpec.runId(), submitted);
@@ -61,7 +54,7 @@ final class StartingStateFinder {
             .log("skipped the checkpoint of iteration {}: {}", saved.iteration(), e.getMessage());
       }
     }
-    io.trainyard.contract.run.Checkpoint start = attemptSpec.startFrom();
+    Checkpoint start = attemptSpec.startFrom();
     if (start == null) {
       return StartingState.newNetwork();
     }
@@ -72,8 +65,7 @@ final class StartingStateFinder {
     }
   }
 
-  private StartingState fromOtherRun(
-      io.trainyard.contract.run.Checkpoint start, ModelProvenance submitted) {
+  private StartingState fromOtherRun(Checkpoint start, ModelProvenance submitted) {
     boolean model =
         blobs.find(start.blobId()).map(blob -> blob.kind() == BlobKind.MODEL).orElse(false);
     if (model) {
@@ -120,31 +112,26 @@ final class StartingStateFinder {
   }
 
   private NetworkState readModel(String id, ModelProvenance submitted) {
+    StoredFiles reader = blobs::copyTo;
     try {
-      Path copy = Files.createTempFile("trainyard-start", ".zip");
-      try {
-        try (OutputStream out = Files.newOutputStream(copy)) {
-          if (!blobs.copyTo(id, out)) {
-            throw missing(id);
-          }
-        }
-        ModelProvenance model = ModelFile.check(copy);
-        requireSameEncoder(model, submitted);
-        requireSameFolds(model, submitted);
-        if (!model.layout().equals(submitted.layout())) {
-          throw new InvalidCheckpointException("is a model with another network than the run's");
-        }
-        return model.networkCount() == 1 ? ModelFile.readState(copy, 0) : readFolds(copy, model);
-      } finally {
-        PatientFiles.delete(copy);
-      }
+      return reader.withCopy(id, file -> readModel(file, submitted)).orElseThrow(() -> missing(id));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
+  private static NetworkState readModel(Path file, ModelProvenance submitted) throws IOException {
+    ModelProvenance model = ModelFile.check(file);
+    requireSameEncoder(model, submitted);
+    requireSameFolds(model, submitted);
+    if (!model.layout().equals(submitted.layout())) {
+      throw new InvalidCheckpointException("is a model with another network than the run's");
+    }
+    return model.networkCount() == 1 ? ModelFile.readState(file, 0) : readFolds(file, model);
+  }
+
   /** Reads while the bytes arrive, because a large checkpoint does not fit into the heap. */
-  private TrainingCheckpoint readCheckpoint(io.trainyard.contract.run.Checkpoint saved) {
+  private TrainingCheckpoint readCheckpoint(Checkpoint saved) {
     String id = saved.blobId();
     try (InputStream in =
         new BufferedInputStream(blobs.open(id).orElseThrow(() -> missing(id)), 1 << 16)) {

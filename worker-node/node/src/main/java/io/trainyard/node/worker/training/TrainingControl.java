@@ -100,6 +100,14 @@ final class TrainingControl {
     steps.incrementAndGet();
   }
 
+  /** Counts a step, waits while the training is suspended, and throws on any stop request. */
+  void step() {
+    countStep();
+    if (isStopRequested()) {
+      throw new TrainingStoppedException();
+    }
+  }
+
   long steps() {
     return steps.get();
   }
@@ -111,13 +119,9 @@ final class TrainingControl {
   /** Waits for {@link #begin}; throws {@link TrainingStoppedException} on a stop request. */
   void awaitBegin() {
     waiting.incrementAndGet();
-    lock.lock();
     try {
-      while (!started && stopMode == StopMode.NONE) {
-        changed.awaitUninterruptibly();
-      }
+      awaitStopOr(() -> started);
     } finally {
-      lock.unlock();
       waiting.decrementAndGet();
     }
     if (stopMode != StopMode.NONE) {
@@ -128,15 +132,15 @@ final class TrainingControl {
   /** Called before every step: waits while the training is suspended. */
   boolean isStopRequested() {
     if (stopMode == StopMode.NONE && !mayTrain.getAsBoolean()) {
-      awaitPermission();
+      awaitStopOr(mayTrain);
     }
     return stopMode != StopMode.NONE;
   }
 
-  private void awaitPermission() {
+  private void awaitStopOr(BooleanSupplier condition) {
     lock.lock();
     try {
-      while (stopMode == StopMode.NONE && !mayTrain.getAsBoolean()) {
+      while (stopMode == StopMode.NONE && !condition.getAsBoolean()) {
         changed.awaitUninterruptibly();
       }
     } finally {

@@ -20,8 +20,8 @@ import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
-import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -115,7 +115,7 @@ class ImprovementFinderTest {
   }
 
   private Improvement find(String model, @Nullable String since) throws IOException {
-    StoredModelLoader.Blobs answers =
+    StoredFiles answers =
         (id, out) -> {
           out.write(blob(id));
           return true;

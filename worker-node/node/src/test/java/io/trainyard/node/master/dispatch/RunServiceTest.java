@@ -31,7 +31,6 @@ import io.trainyard.node.master.WorkerRegistry;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.MetricSource;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,9 +63,10 @@ class RunServiceTest {
         fakeHistory,
         new ModelService(
             journal,
-            new NoModels(),
+            (id, out) -> false,
+            deleted -> {},
             new StoredModelOnnxWriter(
-                new NoModels(),
+                (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
                 file -> Path.of(file.name()))));
   }
@@ -185,18 +185,6 @@ class RunServiceTest {
     RunProgress progress =
         new RunProgress("a", 1, RunProgress.Phase.TRAINING, epoch, 5, 20, 40, null, null);
     workers.onHeartbeat(TestHeartbeat.of(owner).training(progress), Instant.EPOCH);
-  }
-
-  private static final class NoModels implements ModelService.Blobs {
-    @Override
-    public void copyTo(String id, OutputStream out) {
-      throw new UnsupportedOperationException("not used in this test");
-    }
-
-    @Override
-    public void delete(String id) {
-      throw new UnsupportedOperationException("not used in this test");
-    }
   }
 
   /** Has one log line for each attempt. */

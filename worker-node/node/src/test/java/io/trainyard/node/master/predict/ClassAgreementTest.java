@@ -10,6 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class ClassAgreementTest {
   @Test
+  void aClassIsNotRareIfItIsCommonOrHasTooFewCases() {
+    assertThat(ClassAgreement.isRare(10, 50)).isTrue();
+    assertThat(ClassAgreement.isRare(11, 50)).isFalse();
+    assertThat(ClassAgreement.isRare(9, 1000)).isFalse();
+  }
+
+  @Test
   void aRareClassGetsItsFoundCasesAndFalseAlarms() {
     List<String> names = List.of("well", "ill");
     ClassAgreement agreement = new ClassAgreement(names, new ItemSink.LabelColumn("state", 0));

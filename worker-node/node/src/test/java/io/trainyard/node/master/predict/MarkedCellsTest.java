@@ -16,7 +16,6 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableDatasetReader;
-import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
 import io.trainyard.node.run.RunScenario;
 import java.io.ByteArrayOutputStream;
@@ -208,20 +207,11 @@ class MarkedCellsTest {
   }
 
   private static StoredModelOnnxWriter writer(byte[] stored) {
-    ModelService.Blobs blobs =
-        new ModelService.Blobs() {
-          @Override
-          public void copyTo(String id, OutputStream out) throws IOException {
-            out.write(stored);
-          }
-
-          @Override
-          public void delete(String id) {
-            throw new AssertionError("a download deletes nothing");
-          }
-        };
     return new StoredModelOnnxWriter(
-        blobs,
+        (id, out) -> {
+          out.write(stored);
+          return true;
+        },
         model -> Objects.requireNonNull(model.preparation()),
         file -> {
           throw new AssertionError("the models have no encoder");

@@ -187,7 +187,8 @@ class PredictionServiceTest {
     List<ReadItem> items = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       Item broken = new Item.Picture(new byte[3], Invert.AUTO, Fit.AUTO);
-      items.add(new Listed("p" + i, 500_000, i % 100 == 7 ? broken : picture(i % 40 * 9 + 1, 5)));
+      Item item = i % 100 == 7 ? broken : picture(i % 40 * 9 + 1, 5);
+      items.add(new ReadItem("p" + i, 500_000, () -> item));
     }
 
     List<ItemPrediction> predictions = onThreads(5, items);
@@ -197,8 +198,6 @@ class PredictionServiceTest {
         .filteredOn(prediction -> prediction.error() != null)
         .containsExactly(predictions.get(7), predictions.get(107), predictions.get(207));
   }
-
-  private record Listed(String name, long bytes, Item content) implements ReadItem {}
 
   private List<ItemPrediction> onThreads(int threads, List<ReadItem> items) throws IOException {
     List<ItemPrediction> predictions = new ArrayList<>();

@@ -121,7 +121,7 @@ public final class LargeNetworkMain implements TrainingListener {
             file -> folder,
             DataChanges.NONE)
         .save(
-            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null),
+            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null),
             submitted,
             job,
             (TrainingOutcome.Finished) outcome,

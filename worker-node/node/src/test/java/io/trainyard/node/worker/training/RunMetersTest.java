@@ -24,7 +24,8 @@ class RunMetersTest {
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AttemptSpec attemptSpec =
-      new AttemptSpec("run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null);
+      new AttemptSpec(
+          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null);
   private final RunReporter reporter =
       new RunReporter(attemptSpec, "worker-1", metric -> {}, Clock.systemUTC(), () -> 0);
 

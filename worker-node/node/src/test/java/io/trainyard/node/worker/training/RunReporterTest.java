@@ -26,7 +26,7 @@ class RunReporterTest {
   private final RunReporter reporter =
       new RunReporter(
           new AttemptSpec(
-              "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null),
+              "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null),
           "worker-1",
           metric -> metrics.add((Metric.Iteration) metric),
           Clock.fixed(NOW, ZoneOffset.UTC),

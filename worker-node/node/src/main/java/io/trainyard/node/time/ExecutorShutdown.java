@@ -1,0 +1,28 @@
+package io.trainyard.node.time;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Ends the threads of executors within a time limit. */
+public final class ExecutorShutdown {
+  private ExecutorShutdown() {}
+
+  /** Takes no more tasks, and waits. Returns false if some are left, also when interrupted. */
+  public static boolean await(ExecutorService threads, Duration limit) {
+    threads.shutdown();
+    try {
+      return threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** The same, but then interrupts the tasks that are left. */
+  public static void awaitOrInterrupt(ExecutorService threads, Duration limit) {
+    if (!await(threads, limit)) {
+      threads.shutdownNow();
+    }
+  }
+}
