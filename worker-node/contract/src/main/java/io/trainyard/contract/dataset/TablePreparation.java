@@ -49,7 +49,15 @@ public record TablePreparation(
       @Nullable String delimiter,
       @Nullable List<TextColumn> texts,
       @Nullable NumberLabel numberLabel) {
-    this(inputs, columns, header, classColumn, delimiter, texts, numberLabel, null);
+    this(
+        inputs,
+        columns,
+        header,
+        classColumn,
+        delimiter,
+        texts == null ? List.of() : texts,
+        numberLabel,
+        null);
   }
 
   /** Creates the preparation of a table with classes. */
