@@ -140,7 +140,7 @@ class TransferTest {
             () -> {
               if (second.getState() == Thread.State.NEW) {
                 second.start();
-                await().until(() -> second.getState() == Thread.State.WAITING);
+                await().until(() -> second.getState() == Thread.State.BLOCKED);
                 throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Gone.");
               }
             });
