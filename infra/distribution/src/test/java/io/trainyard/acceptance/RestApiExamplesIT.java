@@ -37,7 +37,9 @@ class RestApiExamplesIT {
     List<MatchResult> examples = BLOCK.matcher(Files.readString(PAGE)).results().toList();
     assertThat(examples).hasSizeGreaterThan(5);
     String functions = examples.get(0).group(1);
-    return examples.stream().skip(1).map(example -> example.group(1))
+    return examples.stream()
+        .skip(1)
+        .map(example -> example.group(1))
         .map(example -> DynamicTest.dynamicTest(example.strip(), () -> run(functions + example)));
   }
 

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual, the changelog and the READMEs name only what exists, and their tables are complete. */
+/**
+ * The manual, the changelog and the READMEs name only what exists, and their tables are complete.
+ */
 class DocsTest {
   private static final Path ROOT = RepositoryTest.root();
 

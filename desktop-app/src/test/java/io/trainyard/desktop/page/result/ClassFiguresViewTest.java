@@ -46,7 +46,7 @@ class ClassFiguresViewTest {
             });
 
     assertThat(words)
-        .contains("Tag", "Threshold", "Sureness")
+        .contains("Tag", "Threshold", "Confidence")
         .anyMatch(word -> word.startsWith("37"));
   }
 }

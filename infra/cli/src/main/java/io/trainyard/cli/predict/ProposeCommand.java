@@ -65,9 +65,11 @@ public final class ProposeCommand extends ClusterCommand {
         .forEach(file -> table.addTable(file.path()));
     int count = table.save();
     table.failed().print(context.terminal());
+    boolean number = preparation != null && preparation.numberLabel() != null;
+    String order = number ? "" : ", the most doubtful first";
     String text =
-        "%s has %s, the most doubtful first. Correct the labels that you check, and delete the other rows. `trainyard dataset change DATASET --labels %1$s` then adds these items."
-            .formatted(output, QuantityFormat.count(count, "proposal"));
+        "%s has %s%s. Correct the labels that you check, and delete the other rows. `trainyard dataset change DATASET --labels %1$s` then adds these items."
+            .formatted(output, QuantityFormat.count(count, "proposal"), order);
     Map<String, Object> result =
         new TreeMap<>(Map.of("file", output.toString(), "proposals", count));
     context.terminal().printSentences(json, result, List.of(Words.safe(text)));

@@ -195,7 +195,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     boolean tags = classes.stream().anyMatch(one -> one.threshold() != null);
     Table table =
         tags
-            ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">SURENESS", ">THRESHOLD")
+            ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">CONFIDENCE", ">THRESHOLD")
             : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
     for (ClassFigures one : classes) {
       List<String> cells =
@@ -211,7 +211,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     sentence(title);
     output.print(table.fitted(WIDTH, "..."));
     if (tags) {
-      sentence("Sureness is the mean probability of a given tag; it should be near the precision.");
+      sentence("Confidence is the mean probability of a given tag; it should be near the precision.");
     }
   }
 

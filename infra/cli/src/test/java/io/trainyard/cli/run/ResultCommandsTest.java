@@ -242,7 +242,7 @@ class ResultCommandsTest {
   }
 
   @Test
-  void showsTheThresholdAndSurenessOfEachTag() {
+  void showsTheThresholdAndConfidenceOfEachTag() {
     Estimate estimate = Estimate.ofAccuracy(0.6, 0.2, 100, 100).withTags(new TagRates(0.75, 0.5));
     ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8);
     cluster.on(

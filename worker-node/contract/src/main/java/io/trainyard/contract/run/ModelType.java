@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The network architectures that can be trained, with their default hyperparameters. Their texts
- * are in {@code hyperparameters.properties}; docs/contribute/extending.md explains how to add
- * one.
+ * are in {@code hyperparameters.properties}; docs/contribute/extending.md explains how to add one.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum ModelType {

@@ -52,8 +52,10 @@ final class StagedRowEncoder {
   private void write(ByteBuffer row, ByteBuffer into) {
     double[] values = new double[positions.length];
     row.asDoubleBuffer().get(values);
-    List<String> cutTexts = texts.read(row.array(), cells.bytes());
-    String[] kept = cells.read(row.array());
+    byte[] bytes = new byte[row.limit()];
+    row.get(0, bytes);
+    List<String> cutTexts = texts.read(bytes, cells.bytes());
+    String[] kept = cells.read(bytes);
     for (float number : preparer.encode(withFinalPositions(values), i -> kept[i], cutTexts)) {
       into.putFloat(number);
     }
