@@ -211,7 +211,8 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     sentence(title);
     output.print(table.fitted(WIDTH, "..."));
     if (tags) {
-      sentence("Confidence is the mean probability of a given tag; it should be near the precision.");
+      sentence(
+          "Confidence is the mean probability of a given tag; it should be near the precision.");
     }
   }
 
