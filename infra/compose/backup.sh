@@ -32,7 +32,7 @@ save() {
 
 restore() {
   if has_data; then
-    fail "The cluster has data. Save it, then delete it: docker-compose --profile more down --volumes"
+    fail "The cluster has data. Save it to another file, then delete it: docker-compose --profile more down --volumes"
   fi
   if ! tar --extract --gzip --numeric-owner || [ ! -s secrets/token ]; then
     find "${volumes[@]}" -mindepth 1 -delete

@@ -28,7 +28,7 @@ RUN javac -proc:none -d /login -cp '/cassandra/*:/app/lib/*' infra/services/cass
     jar --create --file /app/lib/cassandra-login.jar -C /login .
 
 FROM ${JRE_IMAGE}
-# The maths library needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures, and FFmpeg M4A and Opus.
+# ND4J needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures, and FFmpeg M4A and Opus.
 RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples ffmpeg && rm -rf /var/lib/apt/lists/* && \
     groupadd --gid 10001 trainyard && \
     useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/trainyard --shell /usr/sbin/nologin trainyard && \
@@ -38,7 +38,7 @@ COPY --from=build /app/lib /opt/trainyard/lib/
 COPY infra/compose/node/*.sh /opt/trainyard/bin/
 RUN chmod 0755 /opt/trainyard/bin/*.sh
 USER 10001:10001
-# Unpacks and tests the maths library now, so that containers start faster.
+# Unpacks and tests the native libraries now, so that containers start faster.
 RUN /opt/trainyard/bin/node.sh --warm-up
 WORKDIR /var/lib/trainyard
 VOLUME /var/lib/trainyard

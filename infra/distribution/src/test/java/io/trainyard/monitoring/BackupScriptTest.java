@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -85,6 +86,43 @@ class BackupScriptTest {
 
     assertFails(backup("new", "save >"), "The cluster has no data");
     assertFails(backup("old", "save >"), "set SECRETS_DIR");
+  }
+
+  @Test
+  void theManualSavesToAPrivateFileOfItsOwn() throws IOException {
+    followManual("umask", file);
+
+    try (Stream<Path> files = Files.list(folder.resolve("home"))) {
+      assertThat(Files.getPosixFilePermissions(files.findAny().orElseThrow()))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+  }
+
+  @Test
+  void theManualDeletesDataOnlyForAnIntactBackup() throws IOException {
+    followManual("--volumes", write("empty.tar.gz", ""));
+    assertThat(folder.resolve("calls")).doesNotExist();
+
+    followManual("--volumes", file);
+    assertThat(folder.resolve("calls")).content().contains("--volumes", "backup restore");
+  }
+
+  /** Runs the block of commands that has this word, with a Compose that only notes its calls. */
+  private void followManual(String word, Path backup) throws IOException {
+    Path compose = write("bin/docker-compose", "#!/bin/sh\necho \"$*\" >>calls\n");
+    assertThat(compose.toFile().setExecutable(true)).isTrue();
+    String page = InfraFiles.text(InfraFiles.ROOT.resolve("docs/operate/compose.md"));
+    String commands =
+        Stream.of(page.substring(page.indexOf("## Backup")).split("```"))
+            .filter(block -> block.contains(word))
+            .findFirst()
+            .orElseThrow();
+    Path home = Files.createDirectories(folder.resolve("home"));
+    ShellCommand.run(
+        folder,
+        Map.of(
+            "HOME", home.toString(), "PATH", folder.resolve("bin") + ":" + System.getenv("PATH")),
+        List.of("sh", "-c", commands.replace("FILE", backup.toString())));
   }
 
   /** Each start writes the secrets' volumes again, and {@code threads} is about running workers. */
