@@ -24,7 +24,8 @@ final class PlotArea {
   /** Half of a label such as 100,000, which may stand at the end of the axis. */
   static final double RIGHT = 22;
 
-  static final Insets MARGINS = new Insets(TOP, RIGHT, 36, LEFT);
+  private static final double BOTTOM = 36;
+  static final Insets MARGINS = new Insets(TOP, RIGHT, BOTTOM, LEFT);
 
   /** Room for whole dots at the ends of curves; JFreeChart draws nothing beyond its axes. */
   private static final double DOT_ROOM = 4;

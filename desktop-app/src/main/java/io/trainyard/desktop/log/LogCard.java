@@ -213,9 +213,7 @@ public final class LogCard {
   }
 
   private static String tone(LogLine line) {
-    if (line.level().equals("ERROR") || line.level().equals("WARN")) {
-      return line.level().toLowerCase(Locale.ROOT);
-    }
-    return line.message().startsWith("checkpoint") ? "good" : "plain";
+    boolean problem = line.level().equals("ERROR") || line.level().equals("WARN");
+    return problem ? line.level().toLowerCase(Locale.ROOT) : "plain";
   }
 }

@@ -87,7 +87,7 @@ public record PageContext(
             .onFailure(failure -> notifications.failed(title, failure)));
   }
 
-  /** Translate its name where it is shown: the language may have changed since it was found. */
+  /** Whether no saved cluster is selected. */
   public boolean usesLocalCluster() {
     return preferences.get().cluster() == null;
   }

@@ -14,31 +14,39 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Words the notifications about ended runs. Use it on the JavaFX thread. */
-record RunEndNotifications(PageContext context) {
+final class RunEndNotifications {
   private static final String TOPIC = "ended runs";
   private static final List<String> ENDS =
       List.of("succeeded", "guessing", "repeating", "stopped_early", "failed", "cancelled");
 
+  private final PageContext context;
+  private final Translations texts;
+
+  RunEndNotifications(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+  }
+
   /** A run whose model is not clearly better than guessing is no success. */
   void showOne(RunView run) {
     boolean guessing = EstimateTexts.isNearChance(run);
-    String title = RunEndNotifier.title(context.texts(), run);
+    String title = RunEndNotifier.title(texts, run);
     boolean explained =
         run.state() == RunState.FAILED || DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
-    EstimateTexts words = new EstimateTexts(context.texts());
+    EstimateTexts words = new EstimateTexts(texts);
     String text =
         explained
-            ? ReasonTexts.sentence(context.texts(), run)
+            ? ReasonTexts.sentence(texts, run)
             : EstimateTexts.of(run).map(words::expectation).orElse("");
     Action open =
-        new Action(
-            context.texts().get("shell.openRun"), () -> context.navigation().openRun(run.runId()));
+        new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId()));
     Kind kind = guessing ? Kind.WARNING : kind(run.state());
     context.notifications().show(new Notification(kind, TOPIC, title, text, List.of(open)));
   }
@@ -57,7 +65,7 @@ record RunEndNotifications(PageContext context) {
     for (String ending : ENDS) {
       long count = runs.stream().map(RunEndNotifier::ending).filter(ending::equals).count();
       if (count > 0) {
-        counts.add(context.texts().get("shell.ended.count." + ending, count));
+        counts.add(texts.get("shell.ended.count." + ending, count));
       }
     }
     String text = String.join(", ", counts) + ".";
@@ -72,7 +80,7 @@ record RunEndNotifications(PageContext context) {
             new Notification(
                 failed ? Kind.WARNING : Kind.SUCCESS,
                 TOPIC,
-                context.texts().get("shell.ended.several", runs.size()),
+                texts.get("shell.ended.several", runs.size()),
                 best.isEmpty() ? text : text + "\n" + best,
                 List.of(openSeveral(runs))));
   }
@@ -91,19 +99,14 @@ record RunEndNotifications(PageContext context) {
   }
 
   private String bestText(RunView run) {
-    return context
-        .texts()
-        .get(
-            "shell.ended.best", new EstimateTexts(context.texts()).figure(run), RunTexts.name(run));
+    return texts.get("shell.ended.best", new EstimateTexts(texts).figure(run), RunTexts.name(run));
   }
 
   /** Compares the runs that succeeded, if their number allows it. */
   private Action openSeveral(List<RunView> runs) {
     List<String> ids = comparable(runs).stream().map(RunView::runId).toList();
     return Comparison.allows(ids.size())
-        ? new Action(context.texts().get("runs.compare"), () -> context.navigation().compare(ids))
-        : new Action(
-            context.texts().get("shell.showRuns"),
-            () -> context.navigation().open(PageName.MODELS));
+        ? new Action(texts.get("runs.compare"), () -> context.navigation().compare(ids))
+        : new Action(texts.get("shell.showRuns"), () -> context.navigation().open(PageName.MODELS));
   }
 }

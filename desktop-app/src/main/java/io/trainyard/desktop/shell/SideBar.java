@@ -105,11 +105,7 @@ final class SideBar extends VBox implements AutoCloseable {
 
   void refresh() {
     ClusterCondition condition = ClusterCondition.of(context);
-    clusterName.setText(
-        context.connection().state().get() instanceof ConnectionState.OfCluster known
-                && !context.usesLocalCluster()
-            ? known.cluster()
-            : texts.get("shell.thisComputer"));
+    clusterName.setText(clusterLabel());
     clusterState.show(condition.tone(), condition.word());
     clusterFacts.setText(condition.facts());
   }
@@ -118,5 +114,14 @@ final class SideBar extends VBox implements AutoCloseable {
   public void close() {
     context.connection().state().removeListener(changed);
     context.connection().snapshot().removeListener(changed);
+  }
+
+  /** This computer is named here, because the language may have changed since it was found. */
+  private String clusterLabel() {
+    if (!context.usesLocalCluster()
+        && context.connection().state().get() instanceof ConnectionState.OfCluster known) {
+      return known.cluster();
+    }
+    return texts.get("shell.thisComputer");
   }
 }

@@ -28,10 +28,20 @@ import org.slf4j.LoggerFactory;
  * Asks the master for its searches, and starts and stops workers as {@link ExtraWorkerPlan} says.
  * Its thread ends with the supervisor's process.
  */
-public record ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, String bearer) {
+public final class ExtraWorkers {
   private static final Logger LOG = LoggerFactory.getLogger(ExtraWorkers.class);
   private static final int INTERVAL_SECONDS = 5;
   private static final int TIMEOUT_MILLIS = 4000;
+
+  private final LocalCluster cluster;
+  private final ExtraWorkerPlan plan;
+  private final String bearer;
+
+  private ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, String bearer) {
+    this.cluster = cluster;
+    this.plan = plan;
+    this.bearer = bearer;
+  }
 
   /** Does nothing if the workers of the cluster are enough for its threads. */
   public static void startFor(LocalCluster cluster, ThreadLimit limit) throws IOException {

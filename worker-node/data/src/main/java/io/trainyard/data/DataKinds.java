@@ -14,17 +14,17 @@ import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
-import io.trainyard.data.picture.PictureArchiveReader;
 import io.trainyard.data.picture.PictureData;
-import io.trainyard.data.recording.RecordingArchiveReader;
+import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.recording.RecordingData;
+import io.trainyard.data.recording.RecordingFolderReader;
 import io.trainyard.data.recording.TableUploadReader;
-import io.trainyard.data.sound.SoundArchiveReader;
 import io.trainyard.data.sound.SoundData;
+import io.trainyard.data.sound.SoundFolderReader;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.StoredTablePreparation;
 import io.trainyard.data.table.TableData;
-import io.trainyard.data.table.TextArchiveReader;
+import io.trainyard.data.table.TextFolderReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -40,11 +40,11 @@ public final class DataKinds {
    */
   private static final List<DataReader> READERS =
       List.of(
-          new SoundArchiveReader(DataKinds::readWithoutSounds),
-          new RecordingArchiveReader(),
+          new SoundFolderReader(DataKinds::readWithoutSounds),
+          new RecordingFolderReader(),
           new TableUploadReader(),
-          new TextArchiveReader(false),
-          new PictureArchiveReader());
+          new TextFolderReader(false),
+          new PictureFolderReader());
 
   private DataKinds() {}
 
@@ -55,8 +55,7 @@ public final class DataKinds {
 
   private static ParsedDataset readWithoutSounds(Upload upload) throws IOException {
     DataReader reader = readerOf(upload, READERS.subList(1, READERS.size()));
-    return (reader instanceof TextArchiveReader ? new TextArchiveReader(true) : reader)
-        .read(upload);
+    return (reader instanceof TextFolderReader ? new TextFolderReader(true) : reader).read(upload);
   }
 
   static DataReader readerOf(Upload upload) throws IOException {

@@ -22,10 +22,10 @@ class DataKindsTest {
   /** Each archive would also be taken by the reader of the line below it. */
   @ParameterizedTest
   @CsvSource({
-    "a=1/x_TRAIN.parquet a=1/x_TEST.parquet, RecordingArchiveReader",
+    "a=1/x_TRAIN.parquet a=1/x_TEST.parquet, RecordingFolderReader",
     "part-0.parquet part-1.parquet a.txt b.txt, TableUploadReader",
-    "spam/1.txt ham/1.txt, TextArchiveReader",
-    "cat/1.png cat/1.txt dog/1.png dog/1.txt, PictureArchiveReader",
+    "spam/1.txt ham/1.txt, TextFolderReader",
+    "cat/1.png cat/1.txt dog/1.png dog/1.txt, PictureFolderReader",
   })
   void asksForRecordingsThenParquetThenTextsThenPictures(String paths, String reader)
       throws IOException {

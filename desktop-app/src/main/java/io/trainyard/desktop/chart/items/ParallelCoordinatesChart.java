@@ -11,7 +11,6 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
-import org.apache.kafka.clients.admin.Config;
 
 /**
  * Shows each item as a line that crosses one vertical axis for each of its values (Inselberg,

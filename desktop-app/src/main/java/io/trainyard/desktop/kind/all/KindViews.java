@@ -56,7 +56,10 @@ public final class KindViews {
         }
       };
 
-  /** For a kind of data that only a newer master knows. */
+  /**
+   * For a kind of data that only a newer master knows. Its datasets are listed, without anything
+   * special.
+   */
   private static final KindView UNKNOWN = new KindView() {};
 
   private KindViews() {}

@@ -127,6 +127,7 @@ public final class CompareViewModel implements AutoCloseable {
             run, freeColour(), telemetry, context.live().follow(run.runId(), telemetry)));
   }
 
+  /** A run keeps its colour when others are added or removed. */
   private int freeColour() {
     return ThemePalette.firstFree(runs.stream().map(ComparedRun::colour).toList());
   }

@@ -67,11 +67,12 @@ sealed interface DatasetEntry {
 
     /** The values that the refusal offers for an option. */
     List<String> choices(String option) {
-      return dataset != null
-              && failure instanceof TrainyardException refusal
-              && option.equals(refusal.problem().field())
-          ? Objects.requireNonNullElse(refusal.problem().choices(), List.of())
-          : List.of();
+      if (dataset != null
+          && failure instanceof TrainyardException refusal
+          && option.equals(refusal.problem().field())) {
+        return Objects.requireNonNullElse(refusal.problem().choices(), List.of());
+      }
+      return List.of();
     }
 
     @Override

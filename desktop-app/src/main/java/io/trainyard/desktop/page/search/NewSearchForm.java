@@ -109,7 +109,7 @@ final class NewSearchForm extends ScrollPane {
     start.setId("start-search");
     start.setMaxWidth(Double.MAX_VALUE);
     start.setDefaultButton(true);
-    outlook.setId("search-forecast");
+    outlook.setId("search-outlook");
     outlook.setMinHeight(Label.USE_PREF_SIZE);
     HBox limits = new HBox(12, runsField, minutesField);
     runsField.setPrefWidth(130);

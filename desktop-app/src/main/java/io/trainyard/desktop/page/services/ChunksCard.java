@@ -24,7 +24,8 @@ final class ChunksCard extends TitledCard {
     this.context = context;
     this.texts = context.texts();
     this.copies = new ChunkCopiesView(texts);
-    withAction(dataset).getChildren().add(copies);
+    withAction(dataset);
+    getChildren().add(copies);
     setMinHeight(TitledCard.USE_PREF_SIZE);
     managedProperty().bind(visibleProperty());
     dataset.setAccessibleText(texts.get("home.column.dataset"));

@@ -58,7 +58,8 @@ public final class Poller implements AutoCloseable {
   public boolean becomesTrue(BooleanSupplier condition, Duration pause, Duration limit)
       throws InterruptedException {
     CompletableFuture<Boolean> seen =
-        pollUntilPresent(() -> Optional.of(true).filter(yes -> condition.getAsBoolean()), pause);
+        pollUntilPresent(
+            () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), pause);
     try {
       return FutureWait.completesWithin(seen, limit);
     } finally {

@@ -58,8 +58,8 @@ public final class DatasetChangeCommand extends ClusterCommand {
     String newest = ontoNewest ? datasets.versions(base.id()).datasets().get(0).id() : base.id();
     VersionRequest request = changes.request(newest.equals(base.id()) ? null : newest, note);
     checkPlaces(base, request);
-    VersionAnswer answer = send(base, request, changes.files());
-    return answer(answer, sentences(answer));
+    VersionAnswer stored = send(base, request, changes.files());
+    return answer(stored, sentences(stored));
   }
 
   private ChangeList changes(DatasetView base) {

@@ -7,6 +7,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -23,11 +24,13 @@ public final class ModelListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    ModelList models = context.client().models().list();
+    TrainyardClient client = context.client();
+    ModelList models = client.models().list();
     DatasetNames datasets =
         json
             ? DatasetNames.NONE
-            : context.datasetNames(models.models().stream().map(ModelView::dataset));
+            : DatasetNames.load(
+                client.datasets(), models.models().stream().map(ModelView::dataset));
     String empty = "There are no models yet. `trainyard train cnn` trains one.";
     context.terminal().printList(json, models, table(models, datasets), empty);
     if (!json) {

@@ -89,7 +89,8 @@ public final class RunListCommand extends ClusterCommand {
     List<SearchView> folded = trials || json ? List.of() : searches(client);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
-    RunTable table = RunTable.of(runs.runs(), datasets(runs, listed)).with(listed, sort, limit);
+    RunTable table =
+        RunTable.of(runs.runs(), datasets(client, runs, listed)).with(listed, sort, limit);
     TerminalOutput output = context.terminal();
     boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
     String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
@@ -101,10 +102,11 @@ public final class RunListCommand extends ClusterCommand {
     return ExitCode.OK;
   }
 
-  private DatasetNames datasets(RunList runs, List<SearchView> searches) {
+  private DatasetNames datasets(TrainyardClient client, RunList runs, List<SearchView> searches) {
     return json
         ? DatasetNames.NONE
-        : context.datasetNames(
+        : DatasetNames.load(
+            client.datasets(),
             Stream.concat(
                 runs.runs().stream().map(RunView::dataset),
                 searches.stream().map(SearchView::dataset)));

@@ -3,6 +3,7 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
@@ -30,7 +31,7 @@ public final class RunShowCommand extends ClusterCommand {
     if (json) {
       context.terminal().printJson(view);
     } else {
-      String dataset = context.datasetNames(Stream.of(view.dataset())).of(view);
+      String dataset = DatasetNames.load(client.datasets(), Stream.of(view.dataset())).of(view);
       Assessment assessment = null;
       RunResult result = view.result();
       if (result != null) {

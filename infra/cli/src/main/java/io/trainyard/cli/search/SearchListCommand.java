@@ -6,6 +6,7 @@ import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
@@ -19,11 +20,13 @@ public final class SearchListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    SearchList searches = context.client().searches().list();
+    TrainyardClient client = context.client();
+    SearchList searches = client.searches().list();
     DatasetNames datasets =
         json
             ? DatasetNames.NONE
-            : context.datasetNames(searches.searches().stream().map(SearchView::dataset));
+            : DatasetNames.load(
+                client.datasets(), searches.searches().stream().map(SearchView::dataset));
     String empty = "There are no searches yet. See `trainyard search --help`.";
     return answer(searches, table(searches, datasets), empty);
   }

@@ -15,12 +15,22 @@ import java.util.Optional;
  * Runs Docker Compose, either the plugin ({@code docker compose}) or the separate program ({@code
  * docker-compose}). Its output goes to this process's output. Blocking.
  */
-public record ComposeTool(ComposeFolder folder, List<String> program, String project) {
+public final class ComposeTool {
   /** Ends the sentence about a failure whose reason Compose has printed before. */
   public static final String SEE_ABOVE = "see above.";
 
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
+
+  private final ComposeFolder folder;
+  private final List<String> program;
+  private final String project;
+
+  private ComposeTool(ComposeFolder folder, List<String> program, String project) {
+    this.folder = folder;
+    this.program = program;
+    this.project = project;
+  }
 
   /**
    * Finds the tool for this folder.

@@ -23,13 +23,21 @@ import org.slf4j.LoggerFactory;
  * blocks for at most five seconds. A request for the status is repeated while the supervisor lives
  * but does not answer, as may happen on a busy computer. Thread-safe.
  */
-public record SupervisorClient(TrainyardHome home, Duration timeout) {
+public final class SupervisorClient {
   private static final Logger LOG = LoggerFactory.getLogger(SupervisorClient.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ATTEMPTS = 3;
 
   /** At five seconds each, these attempts take one minute. */
   private static final int WATCH_ATTEMPTS = 12;
+
+  private final TrainyardHome home;
+  private final Duration timeout;
+
+  SupervisorClient(TrainyardHome home, Duration timeout) {
+    this.home = home;
+    this.timeout = timeout;
+  }
 
   public SupervisorClient(TrainyardHome home) {
     this(home, TIMEOUT);

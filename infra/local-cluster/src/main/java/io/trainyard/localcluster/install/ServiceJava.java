@@ -16,11 +16,8 @@ import java.util.stream.Stream;
  * Finds the Java for the services of the local cluster. Cassandra 5 needs the security manager,
  * which Java 18 turned off and Java 24 removed, so all services use Java 17. Without one, the
  * workers of a joined computer run on a later version, as the command and the control center do.
- *
- * @param root the root folder of the file system, which tests replace
  */
-public record ServiceJava(
-    JavaInstallation own, Map<String, String> environment, Path root, Path userHome) {
+public final class ServiceJava {
   static final int NEEDED = 17;
 
   /** Where {@link JavaDownload} puts a Java, in the user's folder. */
@@ -41,6 +38,21 @@ public record ServiceJava(
           "Library/Java/JavaVirtualMachines",
           "opt/homebrew/opt/openjdk@17/libexec",
           "usr/local/opt/openjdk@17/libexec");
+
+  private final JavaInstallation own;
+  private final Map<String, String> environment;
+  private final Path root;
+  private final Path userHome;
+
+  /**
+   * @param root the root folder of the file system, which tests replace
+   */
+  ServiceJava(JavaInstallation own, Map<String, String> environment, Path root, Path userHome) {
+    this.own = own;
+    this.environment = environment;
+    this.root = root;
+    this.userHome = userHome;
+  }
 
   public static ServiceJava ofThisMachine() {
     return new ServiceJava(

@@ -19,7 +19,7 @@ import java.util.Map;
  * Writes the configuration files of the services and defines how to start each one. For one use by
  * one thread.
  */
-public record LaunchSpecFactory(LocalClusterConfig config, Map<String, String> environment) {
+public final class LaunchSpecFactory {
   private static final Duration KAFKA_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration TIME_TO_FLUSH_A_MOVE = Duration.ofSeconds(90);
@@ -30,6 +30,14 @@ public record LaunchSpecFactory(LocalClusterConfig config, Map<String, String> e
    * keeps the memory that was freed in it.
    */
   private static final Map<String, String> MALLOC_LIMITS = Map.of("MALLOC_ARENA_MAX", "2");
+
+  private final LocalClusterConfig config;
+  private final Map<String, String> environment;
+
+  public LaunchSpecFactory(LocalClusterConfig config, Map<String, String> environment) {
+    this.config = config;
+    this.environment = environment;
+  }
 
   /** Prepares all services, in the order of the topology. */
   public List<LaunchSpec> create() throws IOException {

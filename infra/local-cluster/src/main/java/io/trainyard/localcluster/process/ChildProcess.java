@@ -12,8 +12,14 @@ import org.slf4j.LoggerFactory;
  * A child process of this JVM. Its standard input stays open while this JVM lives, so that the
  * child notices when this JVM crashes. Thread-safe.
  */
-public record ChildProcess(Process process) implements ServiceProcess {
+public final class ChildProcess implements ServiceProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
+
+  private final Process process;
+
+  ChildProcess(Process process) {
+    this.process = process;
+  }
 
   public static ChildProcess start(LaunchSpec launchSpec) throws IOException {
     ServiceLogFile log = new ServiceLogFile(launchSpec.log());

@@ -37,6 +37,7 @@ public record TablePreparation(
   public TablePreparation {
     inputs = List.copyOf(inputs);
     columns = List.copyOf(columns);
+    // Older JSON lacks them.
     texts = texts == null ? List.of() : List.copyOf(texts);
   }
 

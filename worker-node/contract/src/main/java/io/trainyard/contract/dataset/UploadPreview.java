@@ -83,6 +83,7 @@ public record UploadPreview(
     firstFaults = List.copyOf(firstFaults);
     warnings = List.copyOf(warnings);
     samples = List.copyOf(samples);
+    // Older JSON lacks these two.
     tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
     dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
   }

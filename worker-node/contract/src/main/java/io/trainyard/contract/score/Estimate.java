@@ -97,7 +97,7 @@ public record Estimate(
 
   public Estimate withTags(@Nullable TagRates rates) {
     return new Estimate(
-        metric, value, low, high, baseline, items, rmse, r2, span, rates, changed, null);
+        metric, value, low, high, baseline, items, rmse, r2, span, rates, changed, rare);
   }
 
   public Estimate withRare(@Nullable RareClass found) {

@@ -13,7 +13,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.split.EqualItems;
+import io.trainyard.data.split.DuplicateItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.split.SplitItems;
@@ -220,7 +220,7 @@ public final class FileStaging {
       }
       Groups.tested(pool, related, groupColumn).ifPresent(warnings::add);
     }
-    int[] all = EqualItems.joinedWith(splits, related, warnings);
+    int[] all = DuplicateItems.joinedWith(splits, related, warnings);
     SplitAssignment drawn = splits.atRandom(all);
     if (!Groups.areSingle(related) && labelKind() == LabelKind.CLASSES) {
       DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);

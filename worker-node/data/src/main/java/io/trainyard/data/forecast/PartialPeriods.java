@@ -106,8 +106,8 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
     }
     double limit = Math.max(LEAST_FALL, UNUSUAL * usual[usual.length * 19 / 20]);
     boolean fallsNow = change(present, last) < -LEAST_FALL && surprise.applyAsDouble(last) < -limit;
-    boolean fellBefore = !(surprise.applyAsDouble(last - 1) > -limit / 2);
-    return fallsNow && !fellBefore;
+    boolean steadyBefore = surprise.applyAsDouble(last - 1) > -limit / 2;
+    return fallsNow && steadyBefore;
   }
 
   /** The logarithm of the factor by which the total grew; NaN without values. */

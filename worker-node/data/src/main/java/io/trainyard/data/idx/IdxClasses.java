@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 /**
  * The classes of an IDX dataset. Their labels begin with 0 or 1.
  *
+ * @param first the lowest label
  * @param emnist the dataset of EMNIST, which has names for its labels
  */
 record IdxClasses(

@@ -26,7 +26,7 @@ import org.apache.commons.io.IOUtils;
  * @param warnings problems that do not prevent training, one sentence each
  */
 public record IdxDataset(
-    List<Closeable> open,
+    List<Closeable> unpacked,
     IndexedItems training,
     Optional<IndexedItems> test,
     List<String> warnings,
@@ -62,7 +62,7 @@ public record IdxDataset(
 
   @Override
   public void close() throws IOException {
-    IOUtils.close(open.toArray(Closeable[]::new));
+    IOUtils.close(unpacked.toArray(Closeable[]::new));
   }
 
   private static IdxDataset checkAll(

@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. Thread-safe. */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 record PictureItemPreparer(
     ItemShape shape, PicturePreparation trained, UnaryOperator<byte[]> heifConversion)
     implements ItemPreparer {

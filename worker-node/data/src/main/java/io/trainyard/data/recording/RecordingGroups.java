@@ -7,7 +7,7 @@ import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
-import io.trainyard.data.split.EqualItems;
+import io.trainyard.data.split.DuplicateItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
@@ -77,7 +77,7 @@ final class RecordingGroups {
                 .mapToLong(one -> byPerson && one.person() != 0 ? one.person() : one.block())
                 .toArray());
     List<DataWarning> warnings = new ArrayList<>(byPerson ? personWarnings(pool, all) : List.of());
-    int[] groups = EqualItems.joinedWith(choice, related, warnings);
+    int[] groups = DuplicateItems.joinedWith(choice, related, warnings);
     boolean byTime = choice.holdOut().kind() == SplitKind.TIME;
     SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
     if (byTime) {

@@ -22,6 +22,10 @@ public record ClassCounts(List<String> names, long[] training, long[] test, long
   private static final int MAX_NAMED = 10;
   private static final int MAX_IMBALANCE = 10;
 
+  public ClassCounts {
+    names = List.copyOf(names);
+  }
+
   /** Takes the numbers of training and test items of each class, in the order of the names. */
   public ClassCounts(List<String> names, long[] training, long[] test) {
     this(names, training, test, Arrays.stream(test).sum());

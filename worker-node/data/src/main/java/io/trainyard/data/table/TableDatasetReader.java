@@ -235,7 +235,7 @@ public final class TableDatasetReader {
     NumberLabel number = StagedNumberLabels.fit(label.name(), choice.pool(), split.splits(), all);
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(split, inputs, example(samples), texts),
+            ImputationAndScaling.inputs(split, inputs, example(samples), texts),
             table.layout().names(),
             table.layout().header(),
             label.name(),

@@ -62,7 +62,7 @@ public final class TextStaging {
     String label = tags != null ? tags.column() : files.numberLabel() == null ? CLASS : "number";
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(staged, List.of(), List.of(), texts),
+            ImputationAndScaling.inputs(staged, List.of(), List.of(), texts),
             List.of(TEXT, label),
             /* header= */ true,
             label,

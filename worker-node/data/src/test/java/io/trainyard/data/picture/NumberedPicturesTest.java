@@ -43,7 +43,7 @@ class NumberedPicturesTest {
 
   private ParsedDataset read(PictureArchiveBuilder archive, Map<String, String> options)
       throws IOException {
-    return new PictureArchiveReader()
+    return new PictureFolderReader()
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,

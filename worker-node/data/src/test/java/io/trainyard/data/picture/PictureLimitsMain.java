@@ -121,7 +121,7 @@ final class PictureLimitsMain {
 
   private void read(String name) throws IOException {
     try {
-      new PictureArchiveReader()
+      new PictureFolderReader()
           .read(
               new Upload(
                   Upload.SentAs.ARCHIVE,

@@ -24,7 +24,7 @@ abstract class PictureReaderFixture {
 
   ParsedDataset read(byte[] zip, UploadOptions options) throws IOException {
     DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip");
-    return new PictureArchiveReader()
+    return new PictureFolderReader()
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,

@@ -78,7 +78,7 @@ class SamePreparationTest {
     DatasetFile zip = new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip");
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
     try (ParsedDataset dataset =
-        new PictureArchiveReader()
+        new PictureFolderReader()
             .read(
                 new Upload(
                     Upload.SentAs.ARCHIVE, zip, Optional.empty(), options, folder, limits))) {

@@ -138,7 +138,7 @@ class UnusualPicturesTest {
   }
 
   private ParsedDataset read(byte[] zip, Map<String, String> fields) throws IOException {
-    return new PictureArchiveReader()
+    return new PictureFolderReader()
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,

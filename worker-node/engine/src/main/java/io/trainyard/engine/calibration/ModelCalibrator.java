@@ -39,7 +39,7 @@ public final class ModelCalibrator {
       throws IOException {
     TrainedModel measured =
         heldOut.isEmpty() ? model : model.with(measured(model, job, heldOut, step));
-    return new FamiliarityFitter(model.provenance(), job, step)
+    return new NoveltyDetectorFitter(model.provenance(), job, step)
         .fit()
         .map(measured::with)
         .orElse(measured);

@@ -33,9 +33,10 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
   private static final double SECONDS_OF_DAY = 24 * 60 * 60;
 
   public ColumnRanges {
-    Familiarity.require(lowest != null && highest != null && lowest.length == highest.length);
-    Familiarity.require(Familiarity.allFinite(lowest) && Familiarity.allFinite(highest));
-    Familiarity.require(slack >= 0 && Float.isFinite(slack));
+    NoveltyDetector.require(lowest != null && highest != null && lowest.length == highest.length);
+    NoveltyDetector.require(
+        NoveltyDetector.allFinite(lowest) && NoveltyDetector.allFinite(highest));
+    NoveltyDetector.require(slack >= 0 && Float.isFinite(slack));
   }
 
   /** At least one deviation, so that a constant column has a width. */

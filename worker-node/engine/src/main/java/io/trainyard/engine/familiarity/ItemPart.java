@@ -12,7 +12,7 @@ public record ItemPart(int from, int size) implements ItemView {
   private static final int MAX_WHOLE_ITEM = 4096;
 
   public ItemPart {
-    Familiarity.require(from >= 0 && size > 0);
+    NoveltyDetector.require(from >= 0 && size > 0);
   }
 
   /** All numbers of an item; empty if they are too many. */

@@ -18,7 +18,7 @@ public record PictureSketch(int rows, int columns, int channels) implements Item
   private static final float EDGE_WEIGHT = 8;
 
   public PictureSketch {
-    Familiarity.require(rows > GRID && columns > GRID && (channels == 1 || channels == 3));
+    NoveltyDetector.require(rows > GRID && columns > GRID && (channels == 1 || channels == 3));
   }
 
   /** Empty if the items are no pictures, or too small for the grid. */

@@ -16,9 +16,9 @@ import java.util.List;
 public record Prototypes(ItemView view, float[] means, float limit) {
 
   public Prototypes {
-    Familiarity.require(view != null && means != null && limit >= 0 && Float.isFinite(limit));
-    Familiarity.require(
-        means.length > 0 && means.length % view.size() == 0 && Familiarity.allFinite(means));
+    NoveltyDetector.require(view != null && means != null && limit >= 0 && Float.isFinite(limit));
+    NoveltyDetector.require(
+        means.length > 0 && means.length % view.size() == 0 && NoveltyDetector.allFinite(means));
   }
 
   boolean isFar(float[] item) {

@@ -18,7 +18,7 @@ public record RecordingSketch(int channels, int steps) implements ItemView {
   private static final float LEAST_CHANGE = 0.01f;
 
   public RecordingSketch {
-    Familiarity.require(
+    NoveltyDetector.require(
         channels > 0 && steps > 1 && (long) channels * steps <= SeriesPreparation.MAX_VALUES);
   }
 

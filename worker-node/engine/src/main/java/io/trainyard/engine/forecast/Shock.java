@@ -41,9 +41,9 @@ record Shock(long first, long last) {
     }
     boolean isOver = last + 1 < errors.size();
     boolean isOnlyOne = peaks[peaks.length - 1] <= last;
-    return !isOver || !isOnlyOne
-        ? Optional.empty()
-        : Optional.of(new Shock(origins.get(first), origins.get(last)));
+    return isOver && isOnlyOne
+        ? Optional.of(new Shock(origins.get(first), origins.get(last)))
+        : Optional.empty();
   }
 
   List<Backtest> removedFrom(List<Backtest> backtests) {

@@ -41,15 +41,10 @@ record Totals(ForecastPreparation model) {
     double independent = Math.max(1, (double) Backtest.distinctValues(backtests) / model.horizon());
     double typical =
         Math.sqrt(DoubleStream.of(shares).map(one -> one * one).average().orElseThrow());
+    int rank =
+        Math.min(shares.length, (int) Math.ceil(ConformalIntervals.HOLDS * (shares.length + 1)));
     return Math.min(
-        1,
-        independent < MANY
-            ? StudentT.quantile(independent) * typical
-            : shares[
-                Math.min(
-                        shares.length,
-                        (int) Math.ceil(ConformalIntervals.HOLDS * (shares.length + 1)))
-                    - 1]);
+        1, independent < MANY ? StudentT.quantile(independent) * typical : shares[rank - 1]);
   }
 
   private double share(Backtest test, List<Double> margins) {

@@ -2,7 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.architecture.DenseArchitecture;
 import io.trainyard.engine.trees.AddedTrees;
 import io.trainyard.simd.SimdAvailability;
@@ -37,7 +37,7 @@ public final class HeapModel implements PredictingModel {
   private final int[] featureOrder;
   private final List<float[]> parameters;
   private final List<AddedTrees> trees;
-  private final @Nullable Familiarity familiarity;
+  private final @Nullable NoveltyDetector familiarity;
 
   private final Queue<Single> waiting = new ConcurrentLinkedQueue<>();
 
@@ -58,7 +58,7 @@ public final class HeapModel implements PredictingModel {
       ModelProvenance provenance,
       List<float[]> parameters,
       List<AddedTrees> trees,
-      @Nullable Familiarity familiarity) {
+      @Nullable NoveltyDetector familiarity) {
     this.provenance = provenance;
     this.layout = provenance.layout();
     this.featureOrder = layout.featureOrder();
@@ -79,7 +79,7 @@ public final class HeapModel implements PredictingModel {
   }
 
   @Override
-  public @Nullable Familiarity familiarity() {
+  public @Nullable NoveltyDetector familiarity() {
     return familiarity;
   }
 

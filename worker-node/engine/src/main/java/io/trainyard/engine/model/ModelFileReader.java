@@ -9,7 +9,7 @@ import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -81,9 +81,9 @@ final class ModelFileReader {
     }
   }
 
-  private static @Nullable Familiarity familiarity(ZipFile zip, ModelProvenance provenance)
+  private static @Nullable NoveltyDetector familiarity(ZipFile zip, ModelProvenance provenance)
       throws IOException {
-    Optional<Familiarity> test = json(zip, ModelFile.FAMILIARITY, Familiarity.class);
+    Optional<NoveltyDetector> test = json(zip, ModelFile.FAMILIARITY, NoveltyDetector.class);
     if (test.isPresent()
         && !test.get().fits(layout(provenance).itemShape(), provenance.kind().columns())) {
       throw new InvalidModelException(
@@ -163,7 +163,7 @@ final class ModelFileReader {
 
   static TrainedModel forPrediction(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
-    Familiarity test = familiarity(zip, provenance);
+    NoveltyDetector test = familiarity(zip, provenance);
     NetworkLayout layout = layout(provenance);
     List<AddedTrees> trees = TreeEntries.read(zip, provenance);
     checkClasses(configuration(zip), layout, provenance);

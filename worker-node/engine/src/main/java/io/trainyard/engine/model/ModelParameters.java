@@ -1,7 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,7 +19,7 @@ public record ModelParameters(
     ModelProvenance provenance,
     List<ByteBuffer> networks,
     List<AddedTrees> trees,
-    @Nullable Familiarity familiarity,
+    @Nullable NoveltyDetector familiarity,
     @Nullable Double threshold) {
 
   /** Only a model of two classes takes it. */

@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +9,7 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
   ModelProvenance provenance();
 
   /** Null for checkpoints, for models of older versions, and if there were too few items. */
-  @Nullable Familiarity familiarity();
+  @Nullable NoveltyDetector familiarity();
 
   /** How many items go through the network together; fewer if they are large. */
   int batchSize();

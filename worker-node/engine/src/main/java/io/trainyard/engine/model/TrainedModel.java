@@ -4,7 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH = 256;
+
+  /** Larger assessments are neither written nor read. */
   private static final int MAX_ASSESSMENT_BYTES = 16 << 20;
 
   /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
@@ -29,7 +31,7 @@ public final class TrainedModel implements PredictingModel {
   private final List<AddedTrees> trees;
   private final ModelProvenance provenance;
   private final byte @Nullable [] assessment;
-  private final @Nullable Familiarity familiarity;
+  private final @Nullable NoveltyDetector familiarity;
 
   /**
    * Creates a model that owns the networks.
@@ -51,7 +53,7 @@ public final class TrainedModel implements PredictingModel {
       List<AddedTrees> trees,
       ModelProvenance provenance,
       byte @Nullable [] assessment,
-      @Nullable Familiarity familiarity) {
+      @Nullable NoveltyDetector familiarity) {
     if (networks.stream().map(Network::layout).distinct().count() != 1) {
       throw new IllegalArgumentException("a model has networks of one layout");
     }
@@ -142,12 +144,12 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** The same networks, not copies, with a test for unfamiliar items. */
-  public TrainedModel with(Familiarity test) {
+  public TrainedModel with(NoveltyDetector test) {
     return new TrainedModel(networks, trees, provenance, assessment, test);
   }
 
   @Override
-  public @Nullable Familiarity familiarity() {
+  public @Nullable NoveltyDetector familiarity() {
     return familiarity;
   }
 

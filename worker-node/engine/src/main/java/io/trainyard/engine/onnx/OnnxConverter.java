@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.ModelExports;
@@ -39,7 +39,7 @@ final class OnnxConverter {
         calibrated(
             graph, meanAnswers(graph, model, inNetworkOrder(graph, layout, items)), provenance);
     ModelExports.label(provenance, model.threshold()).addOutputs(graph, answers);
-    Familiarity test = model.familiarity();
+    NoveltyDetector test = model.familiarity();
     if (test != null) {
       String rows = graph.apply("Flatten", items);
       graph.output(

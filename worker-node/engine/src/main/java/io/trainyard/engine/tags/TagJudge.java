@@ -10,6 +10,7 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.TagRates;
 import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.GuessingBaseline;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Position;
@@ -105,23 +106,10 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
             : Math.min(given + actual, f1 * (1 - f1) * Math.pow(given + actual, 2) / squares);
     return Estimate.ofAccuracy(
             f1,
-            baseline(answers, actual),
+            GuessingBaseline.f1(classFigures(answers), answers.size()),
             answers.size(),
             Math.max(1, trials * independentItems / answers.size()))
         .withTags(new TagRates(found / Math.max(1, given), found / Math.max(1, actual)));
-  }
-
-  /** The best F1 of giving all items the same tags. */
-  private double baseline(List<JudgedAnswer> answers, double actual) {
-    long[] counts =
-        classFigures(answers).stream().mapToLong(ClassFigures::items).sorted().toArray();
-    double best = 0;
-    double found = 0;
-    for (int tags = 1; tags <= counts.length; tags++) {
-      found += (double) counts[counts.length - tags];
-      best = Math.max(best, TagEvaluator.f1(found, (double) tags * answers.size(), actual));
-    }
-    return best;
   }
 
   @Override

@@ -55,14 +55,12 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
     return label[0] == other[0] ? 0 : 1;
   }
 
-  /** The baseline always answers with the majority class. */
   @Override
   public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
     List<ClassFigures> classes = classFigures(answers);
     double right = classes.stream().mapToLong(ClassFigures::correct).sum();
-    double largestClass = classes.stream().mapToLong(ClassFigures::items).max().orElseThrow();
-    return Estimate.ofAccuracy(
-        right / answers.size(), largestClass / answers.size(), answers.size(), independentItems);
+    double baseline = GuessingBaseline.accuracy(classes, answers.size());
+    return Estimate.ofAccuracy(right / answers.size(), baseline, answers.size(), independentItems);
   }
 
   @Override
@@ -105,7 +103,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     double guessed = estimate(heldOut, heldOut.size()).baseline();
-    double sure = ClassOverlap.confidentFrom(own(heldOut), 1 - guessed);
+    double sure = DoubtfulLabelThreshold.confidentFrom(own(heldOut), 1 - guessed);
     return wrong(answers)
         .filter(one -> one.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * one.ofActual()))
         .map(JudgedAnswer.class::cast);

@@ -140,7 +140,7 @@ record NumberJudge(NumberLabel number) implements Judge {
   }
 
   private double errorOfGuessing(OfNumber answer) {
-    return Math.abs(number.median() - answer.actual());
+    return GuessingBaseline.error(number.median(), answer.actual());
   }
 
   private static Stream<OfNumber> largestFirst(

@@ -4,8 +4,9 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * Finds the {@link TemperatureScaling} with which answers are on average as sure as they are right.
- * Unlike the least cross-entropy, this does not depend on how sure a few mistakes were.
+ * Finds the temperature (see {@link TemperatureScaling}) with which answers are on average as sure
+ * as they are right. Unlike the least cross-entropy, this does not depend on how sure a few
+ * mistakes were.
  */
 final class TemperatureFitter {
 

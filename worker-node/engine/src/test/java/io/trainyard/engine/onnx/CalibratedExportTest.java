@@ -14,7 +14,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
@@ -102,8 +102,8 @@ class CalibratedExportTest {
     CalibratedModel table = tableModel();
     float[] answer = table.model().predictNumbers(List.of(row("blue", 4)))[0];
     int unlikely = answer[1] < 0.5 ? 1 : 0;
-    Familiarity narrow =
-        new Familiarity(new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0), null);
+    NoveltyDetector narrow =
+        new NoveltyDetector(new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0), null);
     ModelParameters stored =
         new ModelParameters(
             table.model().provenance(),

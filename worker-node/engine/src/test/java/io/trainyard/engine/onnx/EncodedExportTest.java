@@ -12,8 +12,8 @@ import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.TinyWeights;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.familiarity.ItemPart;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.familiarity.Prototypes;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.table.export.ColumnInputs;
@@ -86,8 +86,8 @@ class EncodedExportTest {
     try (Embedder embedder = plain.model().provenance().embedding().orElseThrow().open(weights)) {
       own = words.of(embedder.embed(List.of(plain.item()))[0]);
     }
-    Familiarity test =
-        new Familiarity(
+    NoveltyDetector test =
+        new NoveltyDetector(
             new ColumnRanges(new float[] {-1}, new float[] {1}, 0), new Prototypes(words, own, 1));
     EncodedSample sample =
         new EncodedSample(plain.model().with(test), plain.preparation(), plain.item(), List.of());

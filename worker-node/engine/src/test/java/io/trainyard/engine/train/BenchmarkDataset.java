@@ -9,7 +9,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.kind.Upload;
-import io.trainyard.data.picture.PictureArchiveReader;
+import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
@@ -55,7 +55,7 @@ record BenchmarkDataset(
       return IdxDatasetReader.read(idx.get(), staging, LIMITS, HoldOut.NONE);
     }
     DatasetFile archive = file(Files.isDirectory(path) ? zip(path, staging) : path);
-    return new PictureArchiveReader()
+    return new PictureFolderReader()
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,

@@ -26,7 +26,12 @@ import org.jspecify.annotations.Nullable;
  * Packs items into chunks and stores them, with a few chunks in memory whatever the size. The
  * result is not visible as a dataset until its manifest is published. Safe for use by any thread.
  */
-public record DatasetPacker(Function<byte[], BlobRecord> store) {
+public final class DatasetPacker {
+  private final Function<byte[], BlobRecord> store;
+
+  DatasetPacker(Function<byte[], BlobRecord> store) {
+    this.store = store;
+  }
 
   /** A manifest and the records of the blobs that it names. */
   public record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {

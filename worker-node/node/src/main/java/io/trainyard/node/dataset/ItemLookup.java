@@ -95,8 +95,9 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     }
     Latest<int[]> order = new Latest<>(new IntPages(stored.order(), manifest.items(), blobs)::page);
     Map<Integer, Long> byOrigin = new TreeMap<>();
+    VersionItems items = new VersionItems(manifest, blobs);
     for (long position : positions) {
-      int item = new VersionItems(manifest, blobs).position(split, position);
+      int item = items.position(split, position);
       byOrigin.put(order.get(item / IntPages.PER_PAGE)[item % IntPages.PER_PAGE], position);
     }
     Latest<OriginPage> pages =

@@ -11,7 +11,14 @@ import java.nio.file.Path;
  * The workers that share their cores with this one, because they name the same threads file. Each
  * leaves an empty file in a folder beside it.
  */
-public record ColocatedWorkers(Path folder, String clusterId) {
+public final class ColocatedWorkers {
+  private final Path folder;
+  private final String clusterId;
+
+  private ColocatedWorkers(Path folder, String clusterId) {
+    this.folder = folder;
+    this.clusterId = clusterId;
+  }
 
   /**
    * Makes a worker known to the others.

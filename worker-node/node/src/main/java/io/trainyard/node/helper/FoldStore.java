@@ -29,6 +29,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   /** A state without its arrays. */
   record Shape(FoldProgress progress, List<Integer> lengths) {}
 
+  /** {@code stretch} is the key in the JSON that other workers read. */
   record JobHead(int fold, FoldJob.Segment stretch, @Nullable Shape start) {}
 
   record ResultHead(FoldResult.Report report, @Nullable Shape end) {}

@@ -13,8 +13,7 @@ import java.util.stream.IntStream;
  * unless it is renewed, so nobody has to notice that a worker is lost. The methods throw a {@link
  * ExchangeException} if Redis does not answer.
  */
-public record JobBoard(
-    WorkerExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
+public final class JobBoard {
   /** How long the job of a lost worker stays undone, at most. */
   public static final Duration CLAIM_TIME = Duration.ofSeconds(5);
 
@@ -24,8 +23,23 @@ public record JobBoard(
   /** Short, because a run that the helper gets has to wait for it. */
   private static final Duration HELPER_WAIT = Duration.ofMillis(100);
 
+  private final WorkerExchange exchange;
+  private final ExchangeKeys keys;
+  private final String list;
+  private final String worker;
+  private final Duration claimTime;
+
   public JobBoard(WorkerExchange exchange, ExchangeKeys keys, String worker, Duration claimTime) {
     this(exchange, keys, keys.jobs(), worker, claimTime);
+  }
+
+  private JobBoard(
+      WorkerExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
+    this.list = list;
+    this.exchange = exchange;
+    this.keys = keys;
+    this.worker = worker;
+    this.claimTime = claimTime;
   }
 
   /** The board on which the same attempt posts the jobs of its folds. */
@@ -43,9 +57,17 @@ public record JobBoard(
     return keys.foldJob(job.name());
   }
 
+  WorkerExchange exchange() {
+    return exchange;
+  }
+
   /** Where the starts and results of the folds' jobs are. */
   FoldStore foldStore() {
     return new FoldStore(exchange, keys);
+  }
+
+  String worker() {
+    return worker;
   }
 
   String runId() {

@@ -165,9 +165,7 @@ public record RunService(
   private RunRegistry append(String runId, SteerRequest request, RunRegistry before) {
     RunRegistry registry = before;
     for (var change : request.values().entrySet()) {
-      registry =
-          new RunRequestAppender(journal)
-              .append(new SteerRequested(runId, change.getKey(), change.getValue()));
+      registry = requests().append(new SteerRequested(runId, change.getKey(), change.getValue()));
     }
     return registry;
   }
@@ -210,7 +208,7 @@ public record RunService(
     if (run.hasModel()) {
       models.removeModelOf(run);
     }
-    new RunRequestAppender(journal).append(new Removed(runId));
+    requests().append(new Removed(runId));
     history.remove(runId);
   }
 
@@ -252,10 +250,14 @@ public record RunService(
   }
 
   private RunView append(RunEvent event) {
-    return view(new RunRequestAppender(journal).append(event), event.runId());
+    return view(requests().append(event), event.runId());
   }
 
   private static Run requireRun(RunRegistry registry, String runId) {
     return registry.find(runId).orElseThrow(() -> RunErrors.notFound(runId));
+  }
+
+  private RunRequestAppender requests() {
+    return new RunRequestAppender(journal);
   }
 }

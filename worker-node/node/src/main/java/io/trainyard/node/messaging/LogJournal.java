@@ -40,6 +40,7 @@ public final class LogJournal implements Journal, AutoCloseable {
   /**
    * Like {@link #start}, but the registry lacks most runs and searches that have ended, and the
    * workers that have started before. So workers start equally fast after any number of runs.
+   * Without a bookmark, or if the log is too slow, it reads from the beginning.
    */
   public CompletableFuture<RunRegistry> startForWorker() {
     return log.bookmarks(RecordLog.WORKER_START_GROUP)

@@ -9,7 +9,10 @@ import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** Checks size and hash of an entry while it is read. Used by one thread. */
+/**
+ * Checks size and hash of an entry while it is read. Used by one thread. Not a FilterInputStream,
+ * whose skip would bypass the hash.
+ */
 final class VerifyingInputStream extends InputStream {
   /** Never closed here: parsers close their input early, but the hash needs the rest. */
   private final InputStream in;

@@ -39,7 +39,9 @@ final class AttemptController implements TrainingSessionListener {
   private static final Logger LOG = LoggerFactory.getLogger(AttemptController.class);
 
   private final AttemptOwnership ownership;
-  private final WorkerContext context;
+  private final JournalEventAppender appender;
+  private final JournalAvailability availability;
+  private final WorkerExecutor executor;
   private final ProcessExit processExit;
   private final Runnable onEnd;
   private final TerminalEvents terminalEvents;
@@ -56,7 +58,9 @@ final class AttemptController implements TrainingSessionListener {
   /** Starts the training. */
   AttemptController(
       WorkerContext context, AttemptSpec attemptSpec, AttemptOwnership ownership, Runnable onEnd) {
-    this.context = context;
+    this.appender = context.appender();
+    this.availability = context.availability();
+    this.executor = context.executor();
     this.processExit = context.dependencies().processExit();
     this.ownership = ownership;
     this.onEnd = onEnd;
@@ -102,11 +106,11 @@ final class AttemptController implements TrainingSessionListener {
       case PAUSE -> session.saveAndStop();
       case SHUTDOWN -> {
         session.saveAndStop();
-        context.executor().schedule(SAVE_TIMEOUT, session::stop);
+        executor.schedule(SAVE_TIMEOUT, session::stop);
       }
       case CANCEL, SUPERSEDED -> {
         session.stop();
-        context.executor().schedule(STOP_TIMEOUT, () -> enforceStop(reason));
+        executor.schedule(STOP_TIMEOUT, () -> enforceStop(reason));
       }
     }
   }
@@ -161,18 +165,18 @@ final class AttemptController implements TrainingSessionListener {
     terminalEventAppended = true;
     log(Level.ERROR, "the training hangs; handing over the run and ending the process: " + why);
     HandedOver event = terminalEvents.handedOver(why, session.progress().iteration());
-    context.appender().append(event, ownership::isOwner, registry -> processExit.exit(why));
-    context.executor().schedule(TERMINAL_EVENT_TIMEOUT, () -> processExit.exit(why));
+    appender.append(event, ownership::isOwner, registry -> processExit.exit(why));
+    executor.schedule(TERMINAL_EVENT_TIMEOUT, () -> processExit.exit(why));
   }
 
   @Override
   public boolean mayTrain() {
-    return !context.availability().mustSuspend(context.executor().nanoTime());
+    return !availability.mustSuspend(executor.nanoTime());
   }
 
   @Override
   public void ready(TrainingStart start) {
-    context.executor().execute(() -> appendStarted(start));
+    executor.execute(() -> appendStarted(start));
   }
 
   private void appendStarted(TrainingStart start) {
@@ -187,19 +191,17 @@ final class AttemptController implements TrainingSessionListener {
             start.resumedFrom(),
             start.metrics(),
             start.logs());
-    context
-        .appender()
-        .append(
-            event,
-            ownership::isUnstarted,
-            registry -> {
-              if (ownership.isOwner(registry)) {
-                started = true;
-                session.begin();
-              } else {
-                stop(StopReason.SUPERSEDED);
-              }
-            });
+    appender.append(
+        event,
+        ownership::isUnstarted,
+        registry -> {
+          if (ownership.isOwner(registry)) {
+            started = true;
+            session.begin();
+          } else {
+            stop(StopReason.SUPERSEDED);
+          }
+        });
   }
 
   @Override
@@ -232,12 +234,12 @@ final class AttemptController implements TrainingSessionListener {
   }
 
   private void report(JournalEvent event, Predicate<RunRegistry> isRelevant) {
-    context.executor().execute(() -> context.appender().append(event, isRelevant, registry -> {}));
+    executor.execute(() -> appender.append(event, isRelevant, registry -> {}));
   }
 
   @Override
   public void ended(SessionOutcome result) {
-    context.executor().execute(() -> finish(result));
+    executor.execute(() -> finish(result));
   }
 
   private void finish(SessionOutcome result) {
@@ -249,12 +251,10 @@ final class AttemptController implements TrainingSessionListener {
     if (stopReason == StopReason.SUPERSEDED) {
       onEnd.run();
     } else {
-      context
-          .appender()
-          .append(
-              terminalEvents.of(result, stopReason, started),
-              ownership::isOwner,
-              registry -> onEnd.run());
+      appender.append(
+          terminalEvents.of(result, stopReason, started),
+          ownership::isOwner,
+          registry -> onEnd.run());
     }
   }
 

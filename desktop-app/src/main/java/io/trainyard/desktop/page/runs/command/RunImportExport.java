@@ -7,6 +7,7 @@ import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,10 +16,17 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Exports runs to a file and imports them from one. Use it on the JavaFX thread. */
-record RunImportExport(PageContext context) {
+final class RunImportExport {
+  private final PageContext context;
+  private final Translations texts;
+
+  RunImportExport(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+  }
 
   void export(List<RunView> runs, boolean withDatasets, @Nullable Window over) {
-    String title = context.texts().get(RunCommand.EXPORT.key());
+    String title = texts.get(RunCommand.EXPORT.key());
     FileChooser chooser = chooser(title);
     chooser.setInitialFileName("trainyard-export.zip");
     File file = FileChoosers.save(chooser, over);
@@ -32,6 +40,7 @@ record RunImportExport(PageContext context) {
         title,
         progress ->
             context
+                .connection()
                 .client()
                 .transfers()
                 .export(
@@ -40,11 +49,11 @@ record RunImportExport(PageContext context) {
                     (bytes, total) -> progress.report(TaskProgressReporter.UNKNOWN, "")),
         index ->
             context.succeeded(
-                context.texts().get("runs.exported", index.runs().size()), destination.toString()));
+                texts.get("runs.exported", index.runs().size()), destination.toString()));
   }
 
   void importRuns(@Nullable Window over) {
-    String title = context.texts().get("runs.import");
+    String title = texts.get("runs.import");
     File file = FileChoosers.open(chooser(title), over);
     if (file == null) {
       return;
@@ -56,7 +65,7 @@ record RunImportExport(PageContext context) {
               (bytes, total) ->
                   progress.report(
                       total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
-          return context.client().transfers().take(file.toPath(), sent);
+          return context.connection().client().transfers().take(file.toPath(), sent);
         },
         this::showImported);
   }
@@ -64,8 +73,8 @@ record RunImportExport(PageContext context) {
   private void showImported(ImportAnswer answer) {
     boolean present = answer.status().equals(ImportAnswer.PRESENT);
     context.succeeded(
-        context.texts().get(present ? "runs.importedBefore" : "runs.imported"),
-        context.texts().get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
+        texts.get(present ? "runs.importedBefore" : "runs.imported"),
+        texts.get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
     context.connection().refresh();
   }
 

@@ -8,6 +8,7 @@ public final class UnreadablePictureException extends Exception {
   private static final long serialVersionUID = 1L;
   private final boolean translatable;
 
+  /** For a reason that clients do not translate. */
   public UnreadablePictureException(String why) {
     this(why, null);
   }

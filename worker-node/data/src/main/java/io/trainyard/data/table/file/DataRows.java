@@ -20,7 +20,7 @@ public final class DataRows implements Closeable {
   private final TableLayout layout;
   private final RaggedRows ragged;
   private final SkippedRows skipped;
-  private final RowParser parser;
+  private final CsvParser parser;
   private final RowsBelowData below;
 
   /** Whether a row was read that has more than a single value. */
@@ -47,7 +47,7 @@ public final class DataRows implements Closeable {
       TableLayout layout,
       RaggedRows ragged,
       SkippedRows skipped,
-      RowParser parser) {
+      CsvParser parser) {
     this.text = text;
     this.layout = layout;
     this.ragged = ragged;
@@ -60,7 +60,7 @@ public final class DataRows implements Closeable {
   public static DataRows open(
       TableText text, TableLayout layout, RaggedRows ragged, SkippedRows skipped)
       throws IOException {
-    RowParser parser = new RowParser(text.name(), text.reader(), layout.dialect());
+    CsvParser parser = new CsvParser(text.name(), text.reader(), layout.dialect());
     DataRows rows = new DataRows(text, layout, ragged, skipped, parser);
     Row before = new Row();
     for (int i = 0; i < layout.rowsBefore(); i++) {

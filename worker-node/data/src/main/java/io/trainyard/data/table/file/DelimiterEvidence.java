@@ -32,10 +32,11 @@ record DelimiterEvidence(List<String> names, HeaderRule header) {
    *
    * @param guess the candidate whose cells look best
    */
-  Dialect choose(TableText text, Dialect guess, List<Dialect> candidates) throws IOException {
+  CsvDialect choose(TableText text, CsvDialect guess, List<CsvDialect> candidates)
+      throws IOException {
     TrialSplit guessed = TrialSplit.of(text, guess);
     List<TrialSplit> others = new ArrayList<>();
-    for (Dialect candidate : candidates) {
+    for (CsvDialect candidate : candidates) {
       if (!candidate.equals(guess) && text.head().indexOf(candidate.delimiter()) >= 0) {
         others.add(TrialSplit.of(text, candidate));
       }
@@ -81,7 +82,7 @@ record DelimiterEvidence(List<String> names, HeaderRule header) {
   }
 
   /** As "Export, March" does: programs write no blank after a delimiter. */
-  private static boolean readsLikeTitle(Line line, Dialect dialect, String head) {
+  private static boolean readsLikeTitle(Line line, CsvDialect dialect, String head) {
     return LINE_END
         .splitAsStream(head)
         .skip(line.number() - 1)

@@ -58,14 +58,16 @@ public final class LayoutDetection {
     Character own = text.delimiter();
     Character known =
         own != null || delimiter == null ? own : Character.valueOf(delimiter.charAt(0));
-    Dialect dialect = DialectDetection.detect(text, known, new DelimiterEvidence(names, header));
+    CsvDialect dialect =
+        CsvDialectDetection.detect(text, known, new DelimiterEvidence(names, header));
     LayoutDetection detection = new LayoutDetection(firstRows(text, dialect));
     return text.declaresColumns() ? detection.declared(dialect) : detection.layout(dialect, header);
   }
 
-  private static List<List<String>> firstRows(TableText text, Dialect dialect) throws IOException {
+  private static List<List<String>> firstRows(TableText text, CsvDialect dialect)
+      throws IOException {
     List<List<String>> rows = new ArrayList<>();
-    try (RowParser parser = RowParser.ofHead(text, dialect)) {
+    try (CsvParser parser = CsvParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (rows.size() < MAX_ROWS && parser.read(row)) {
         rows.add(row.texts(row.size()));
@@ -111,7 +113,7 @@ public final class LayoutDetection {
     return row.stream().filter(cell -> !cell.isEmpty()).count();
   }
 
-  private TableLayout declared(Dialect dialect) {
+  private TableLayout declared(CsvDialect dialect) {
     List<String> names = rows.get(0);
     return new TableLayout(
         dialect,
@@ -123,7 +125,7 @@ public final class LayoutDetection {
         columns(column -> isNumeric(rows.subList(1, rows.size()), column)));
   }
 
-  private TableLayout layout(Dialect dialect, HeaderRule rule) {
+  private TableLayout layout(CsvDialect dialect, HeaderRule rule) {
     int top = start();
     int start = skipGroupNames(top);
     List<String> first = start == top ? rows.get(top) : withNamesAbove(start);

@@ -5,12 +5,12 @@ import java.io.IOException;
 
 /** The rows of a table as they are written, each with any number of cells. Not thread-safe. */
 public final class RawRows implements Closeable {
-  private final RowParser parser;
+  private final CsvParser parser;
   private int rowsToSkip;
 
   /** Opens a table, and skips its header if it is to have one. */
   public RawRows(TableText text, TableLayout layout, boolean header) throws IOException {
-    this.parser = new RowParser(text.name(), text.reader(), layout.dialect());
+    this.parser = new CsvParser(text.name(), text.reader(), layout.dialect());
     this.rowsToSkip = header ? layout.rowsBefore() : 0;
   }
 

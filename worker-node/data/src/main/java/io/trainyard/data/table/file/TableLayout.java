@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param numeric columns whose first cells are numbers
  */
 public record TableLayout(
-    Dialect dialect,
+    CsvDialect dialect,
     int rowsBefore,
     int notes,
     boolean header,

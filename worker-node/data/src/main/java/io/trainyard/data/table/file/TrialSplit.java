@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param lines those that are not empty
  * @param width the most frequent number of cells above 1; 0 if no line is split
  */
-record TrialSplit(Dialect dialect, List<Line> lines, int width) {
+record TrialSplit(CsvDialect dialect, List<Line> lines, int width) {
   /** The header is among so many lines. */
   private static final int TOP_LINES = 30;
 
@@ -40,10 +40,10 @@ record TrialSplit(Dialect dialect, List<Line> lines, int width) {
     }
   }
 
-  static TrialSplit of(TableText text, Dialect dialect) throws IOException {
+  static TrialSplit of(TableText text, CsvDialect dialect) throws IOException {
     List<Line> lines = new ArrayList<>();
     Map<Integer, Integer> sizes = new TreeMap<>(Map.of(0, 0));
-    try (RowParser parser = RowParser.ofHead(text, dialect)) {
+    try (CsvParser parser = CsvParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         if (row.filled(1) > 0) {

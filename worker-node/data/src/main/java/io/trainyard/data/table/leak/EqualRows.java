@@ -3,7 +3,7 @@ package io.trainyard.data.table.leak;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.detection.Shares;
-import io.trainyard.data.split.EqualItems;
+import io.trainyard.data.split.DuplicateItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.StagedPool;
@@ -29,7 +29,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
 
   static EqualRows of(TableScan table, SplitChoice choice, int inputs) throws IOException {
     StagedPool pool = choice.pool();
-    EqualItems equal = EqualItems.find(pool, table.file());
+    DuplicateItems equal = DuplicateItems.find(pool, table.file());
     if (Groups.count(equal.groups(), pool.size()) == pool.size()) {
       return new EqualRows(equal.groups(), false, List.of());
     }

@@ -14,7 +14,7 @@ import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.PictureArchiveBuilder;
-import io.trainyard.data.picture.PictureArchiveReader;
+import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.picture.file.PictureDecoder.Header;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.staging.DatasetFile;
@@ -124,7 +124,7 @@ class HeifPicturesTest {
     DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip.zip()), "a.zip");
 
     try (ParsedDataset dataset =
-        new PictureArchiveReader()
+        new PictureFolderReader()
             .read(
                 new Upload(
                     Upload.SentAs.ARCHIVE,

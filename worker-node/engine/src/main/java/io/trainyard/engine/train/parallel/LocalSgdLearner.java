@@ -31,7 +31,7 @@ public final class LocalSgdLearner implements AutoCloseable {
   private @Nullable Buffers buffers;
 
   /** All that a round needs beside the network: 16 to 20 bytes for each parameter. */
-  private record Buffers(NetworkState start, ParameterMean mean) {}
+  private record Buffers(NetworkState start, ParameterAverager mean) {}
 
   /**
    * @param timer receives the time for exchanging networks as part of the training
@@ -85,7 +85,8 @@ public final class LocalSgdLearner implements AutoCloseable {
   private Buffers copyStart() {
     NetworkState now = network.liveState();
     if (buffers == null) {
-      buffers = new Buffers(network.state(), new ParameterMean(new AveragedNumbers(now).length()));
+      buffers =
+          new Buffers(network.state(), new ParameterAverager(new AveragedNumbers(now).length()));
       return buffers;
     }
     NetworkState old = buffers.start();
@@ -130,7 +131,7 @@ public final class LocalSgdLearner implements AutoCloseable {
     private final Round round;
     private final NetworkState start;
     private final BooleanSupplier stopped;
-    private final ParameterMean mean;
+    private final ParameterAverager mean;
     private final double[][] losses;
     private int learnedLast = NONE;
     private long learningNanos;

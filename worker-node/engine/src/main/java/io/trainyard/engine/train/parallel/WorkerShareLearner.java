@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** Learns shares with the engine's network. Not thread-safe. */
 public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private static final int MOST_SAMPLE_ITEMS = 4096;
+
+  /** 16 MB. */
   private static final int MOST_SAMPLE_NUMBERS = 4 << 20;
+
   private final Network network;
   private final SplitData training;
   private final int batchSize;

@@ -12,6 +12,7 @@ import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -126,16 +127,28 @@ final class JsonSchemas {
       return schema;
     }
     Type type = annotated.getType();
-    return switch (type.getTypeName()) {
-      case "java.lang.Object" -> NODES.objectNode();
-      case "java.lang.String" -> simple("string", null);
-      case "java.time.Instant" -> simple("string", "date-time");
-      case "int", "java.lang.Integer" -> simple("integer", "int32");
-      case "long", "java.lang.Long" -> simple("integer", "int64");
-      case "double", "java.lang.Double", "java.lang.Float" -> simple("number", "double");
-      case "boolean", "java.lang.Boolean" -> simple("boolean", null);
-      default -> ref((Class<?>) type);
-    };
+    if (type == Object.class) {
+      return NODES.objectNode();
+    }
+    if (type == String.class) {
+      return simple("string", null);
+    }
+    if (type == Instant.class) {
+      return simple("string", "date-time");
+    }
+    if (type == int.class || type == Integer.class) {
+      return simple("integer", "int32");
+    }
+    if (type == long.class || type == Long.class) {
+      return simple("integer", "int64");
+    }
+    if (type == double.class || type == Double.class || type == Float.class) {
+      return simple("number", "double");
+    }
+    if (type == boolean.class || type == Boolean.class) {
+      return simple("boolean", null);
+    }
+    return ref((Class<?>) type);
   }
 
   private static ObjectNode simple(String type, @Nullable String format) {

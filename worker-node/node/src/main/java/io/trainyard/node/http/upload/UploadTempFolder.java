@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The folder for the files of requests until they are answered. Blocking; thread-safe. */
-public record UploadTempFolder(Path folder, long minFreeBytes, ToLongFunction<Path> freeSpace) {
+public final class UploadTempFolder {
   private static final Logger LOG = LoggerFactory.getLogger(UploadTempFolder.class);
-  private static final String NAME = "staging";
   private static final String PREFIX = "upload-";
 
   /** Free disk space that uploads must leave, because they become data that stays. */
@@ -24,13 +23,23 @@ public record UploadTempFolder(Path folder, long minFreeBytes, ToLongFunction<Pa
   /** Free disk space that requests must leave whose files are deleted with the answer. */
   private static final long FREE_DURING_ANSWER = 200_000_000L;
 
+  private final Path folder;
+  private final long minFreeBytes;
+  private final ToLongFunction<Path> freeSpace;
+
+  private UploadTempFolder(Path dataDir, long minFreeBytes, ToLongFunction<Path> freeSpace) {
+    this.folder = dataDir.resolve("staging");
+    this.minFreeBytes = minFreeBytes;
+    this.freeSpace = freeSpace;
+  }
+
   /** For files that become datasets or runs. */
   public static UploadTempFolder forUploads(Path dataDir) {
     return forUploads(dataDir, UploadTempFolder::usableBytes);
   }
 
   static UploadTempFolder forUploads(Path dataDir, ToLongFunction<Path> freeSpace) {
-    return new UploadTempFolder(dataDir.resolve(NAME), FREE_AFTER_UPLOAD, freeSpace);
+    return new UploadTempFolder(dataDir, FREE_AFTER_UPLOAD, freeSpace);
   }
 
   /** For files that are needed only for an answer. */
@@ -39,7 +48,7 @@ public record UploadTempFolder(Path folder, long minFreeBytes, ToLongFunction<Pa
   }
 
   static UploadTempFolder forAnswers(Path dataDir, ToLongFunction<Path> freeSpace) {
-    return new UploadTempFolder(dataDir.resolve(NAME), FREE_DURING_ANSWER, freeSpace);
+    return new UploadTempFolder(dataDir, FREE_DURING_ANSWER, freeSpace);
   }
 
   private static long usableBytes(Path folder) {

@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.PreparedItem;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.tags.Tags;
 import io.trainyard.engine.targets.Numbers;
@@ -20,7 +20,7 @@ final class Answers {
   static ItemPrediction of(
       OpenModel open, String name, PreparedItem item, StoredNetworks.Answer given, int top) {
     float[] answer = given.numbers();
-    Familiarity.Judgement judgement = given.judgement();
+    NoveltyDetector.Judgement judgement = given.judgement();
     ModelProvenance model = open.provenance();
     if (!IntStream.range(0, answer.length).allMatch(i -> Float.isFinite(answer[i]))) {
       return new ItemPrediction(

@@ -4,7 +4,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record OpenModel(
     ModelFileReference file,
     ModelProvenance provenance,
-    @Nullable Familiarity familiarity,
+    @Nullable NoveltyDetector familiarity,
     int batchSize,
     boolean wasCached,
     @Nullable HeapModel inHeap) {

@@ -36,18 +36,33 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Classifies items with stored models. Blocking; safe for use by any thread. */
-public record PredictionService(
-    Supplier<RunRegistry> registry,
-    StoredNetworks networks,
-    Function<String, DatasetManifest> manifests,
-    TestData testData,
-    LongSupplier nanoTime,
-    boolean isStrict)
-    implements Predictor {
+public final class PredictionService implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
 
   /** Limits memory: an LSTM stores its state after each row. */
   private static final int MAX_ITEM_SIZE = 1_000_000;
+
+  private final Supplier<RunRegistry> registry;
+  private final StoredNetworks networks;
+  private final Function<String, DatasetManifest> manifests;
+  private final TestData testData;
+  private final LongSupplier nanoTime;
+  private final boolean isStrict;
+
+  private PredictionService(
+      Supplier<RunRegistry> registry,
+      StoredNetworks networks,
+      Function<String, DatasetManifest> manifests,
+      TestData testData,
+      LongSupplier nanoTime,
+      boolean isStrict) {
+    this.registry = registry;
+    this.networks = networks;
+    this.manifests = manifests;
+    this.testData = testData;
+    this.nanoTime = nanoTime;
+    this.isStrict = isStrict;
+  }
 
   /**
    * Creates the service.

@@ -3,7 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
@@ -62,12 +62,12 @@ final class StoredNetworks {
 
   /** What a model says about an item; {@code judgement} is null if it has no such test. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Answer(float[] numbers, Familiarity.@Nullable Judgement judgement) {}
+  record Answer(float[] numbers, NoveltyDetector.@Nullable Judgement judgement) {}
 
   List<Answer> predict(OpenModel model, List<ItemContent> items) {
     List<float[]> inputs = networkInputs(model, items);
     float[][] answers = classify(model, inputs);
-    Familiarity test = model.familiarity();
+    NoveltyDetector test = model.familiarity();
     List<InputColumn> columns = model.provenance().kind().columns();
     return ParallelItems.map(
         answers.length,

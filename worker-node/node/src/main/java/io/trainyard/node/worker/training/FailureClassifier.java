@@ -25,6 +25,7 @@ final class FailureClassifier {
     return failure instanceof CorruptDatasetException
         || failure instanceof UnsupportedShapeException
         || failure instanceof UnusableStartingStateException
+        // ND4J reports exhausted memory outside the heap with this error; the JVM itself is fine.
         || failure instanceof OutOfMemoryError
         || (failure instanceof TrainyardException known && known.code().type() == ErrorType.USER);
   }
@@ -43,7 +44,6 @@ final class FailureClassifier {
       return new RunError(EndReasons.OUTAGE, "The data cannot be read: " + failure.getMessage());
     }
     LOG.error("the attempt failed unexpectedly", failure);
-    // ND4J reports exhausted memory outside the heap with this error; the JVM itself is fine.
     return failure instanceof OutOfMemoryError
         ? new RunError(
             EndReasons.OUT_OF_MEMORY,

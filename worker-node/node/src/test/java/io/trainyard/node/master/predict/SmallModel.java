@@ -10,7 +10,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -48,7 +48,7 @@ public final class SmallModel {
   }
 
   /** A model of the classes cat and dog with a test for unfamiliar items. */
-  static byte[] ofTwoClasses(TablePreparation table, Familiarity test) throws IOException {
+  static byte[] ofTwoClasses(TablePreparation table, NoveltyDetector test) throws IOException {
     Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 7);
     ModelProvenance provenance =
         new ModelProvenance(

@@ -28,7 +28,7 @@ import io.trainyard.data.kind.Item;
 import io.trainyard.data.table.InventedExamples;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Items;
@@ -214,7 +214,7 @@ class TablePredictionTest {
 
   private void storeWithSafeguards() throws IOException {
     ColumnRanges ranges = new ColumnRanges(new float[] {1, -2.5f}, new float[] {1, 5}, 0.25f);
-    store(SmallModel.ofTwoClasses(PASSENGERS, new Familiarity(ranges, null)));
+    store(SmallModel.ofTwoClasses(PASSENGERS, new NoveltyDetector(ranges, null)));
   }
 
   @Test

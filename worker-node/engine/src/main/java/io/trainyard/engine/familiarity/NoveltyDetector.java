@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param prototypes for pictures, recordings and texts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes prototypes) {
+public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototypes prototypes) {
 
-  public Familiarity {
+  public NoveltyDetector {
     require(columns != null || prototypes != null);
   }
 

@@ -9,14 +9,14 @@ import io.trainyard.engine.model.NetworkState;
  * Averages the {@link AveragedNumbers} of a round's shares in one array, as they arrive. Not
  * thread-safe.
  */
-final class ParameterMean implements HelperWorkers.ParameterSink {
+final class ParameterAverager implements HelperWorkers.ParameterSink {
   private final FloatArray sum;
   private final float[] sums = new float[BLOCK];
   private final float[] values = new float[BLOCK];
   private float weight;
   private int added;
 
-  ParameterMean(int length) {
+  ParameterAverager(int length) {
     this.sum = FloatArray.allocate(length);
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SoundArchiveReaderTest {
+class SoundFolderReaderTest {
   private static final List<String> PERSONS = List.of("ann", "bob", "cem", "dai");
 
   @TempDir Path folder;

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TextArchiveReaderTest {
+class TextFolderReaderTest {
   private static final String RUSSIAN = "Посылка пришла очень поздно, и коробка была мокрая.";
 
   private final TableFixture tables;
   private final Map<String, byte[]> files = new TreeMap<>();
 
-  TextArchiveReaderTest(@TempDir Path folder) {
+  TextFolderReaderTest(@TempDir Path folder) {
     this.tables = new TableFixture(folder);
   }
 
@@ -62,7 +62,7 @@ class TextArchiveReaderTest {
   }
 
   private ParsedDataset read(Map<String, String> options) throws IOException {
-    return new TextArchiveReader(false).read(upload(options));
+    return new TextFolderReader(false).read(upload(options));
   }
 
   private Upload upload(Map<String, String> options) throws IOException {
@@ -113,7 +113,7 @@ class TextArchiveReaderTest {
     }
     files.put("all/LICENSE", new byte[] {'x'});
 
-    assertThat(new TextArchiveReader(false).recognises(upload(Map.of()))).isTrue();
+    assertThat(new TextFolderReader(false).recognises(upload(Map.of()))).isTrue();
     try (ParsedDataset read = read()) {
       assertThat(read.balance().names()).containsExactly("bad", "good");
       assertThat(TableFixture.texts(read.training())).hasSize(8).startsWith("This is text 0");
@@ -166,6 +166,6 @@ class TextArchiveReaderTest {
     add("cat", 3);
     IntStream.range(0, 3).forEach(i -> files.put("cat/" + i + ".jpg", new byte[1]));
 
-    assertThat(new TextArchiveReader(false).recognises(upload(Map.of()))).isFalse();
+    assertThat(new TextFolderReader(false).recognises(upload(Map.of()))).isFalse();
   }
 }

@@ -7,8 +7,8 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.ColumnSurvey;
-import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.familiarity.PrototypeFitter;
 import io.trainyard.engine.familiarity.PrototypeFitter.Point;
 import io.trainyard.engine.familiarity.Prototypes;
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the items of a training, and summarises them in the way that suits their kind. */
-record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) {
+record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable step) {
 
   private static final int MAX_POINTS = 2000;
 
@@ -34,14 +34,14 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
   private static final int ROWS_OF_STEP = 1000;
 
   /** Empty if the items cannot be summarised. */
-  Optional<Familiarity> fit() throws IOException {
+  Optional<NoveltyDetector> fit() throws IOException {
     ModelKind kind = model.kind();
     ColumnRanges columns = kind.columns().isEmpty() ? null : ranges(kind.columns());
     Optional<ItemView> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
-        : Optional.of(new Familiarity(columns, prototypes));
+        : Optional.of(new NoveltyDetector(columns, prototypes));
   }
 
   private ColumnRanges ranges(List<InputColumn> columns) throws IOException {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Detects the delimiter of a table: the one that gives most rows the same number of cells, and
  * cells that look like values, unless {@link DelimiterEvidence} is for another.
  */
-final class DialectDetection {
+final class CsvDialectDetection {
   private static final char[] CANDIDATES = {',', ';', '\t', '|'};
 
   /** Blanks also stand between words, so they must give a much better table than the others. */
@@ -24,33 +24,34 @@ final class DialectDetection {
   /** Excel writes and reads such a first line. */
   private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?[\\r\\n]");
 
-  private DialectDetection() {}
+  private CsvDialectDetection() {}
 
   /**
    * Detects the dialect.
    *
    * @param delimiter the delimiter, if it is known
    */
-  static Dialect detect(TableText text, @Nullable Character delimiter, DelimiterEvidence evidence)
+  static CsvDialect detect(
+      TableText text, @Nullable Character delimiter, DelimiterEvidence evidence)
       throws IOException {
-    Dialect dialect = detectInHead(text, delimiter, evidence);
+    CsvDialect dialect = detectInHead(text, delimiter, evidence);
     return dialect.delimiter() == '\t' && dialect.quotes() && StrayQuotes.areIn(text)
-        ? new Dialect('\t', false)
+        ? new CsvDialect('\t', false)
         : dialect;
   }
 
-  private static Dialect detectInHead(
+  private static CsvDialect detectInHead(
       TableText text, @Nullable Character delimiter, DelimiterEvidence evidence)
       throws IOException {
     Character known = delimiter == null ? findSeparatorLine(text.head()) : delimiter;
     if (known != null) {
       return withQuotes(text, known);
     }
-    Dialect best = new Dialect(',', true);
-    List<Dialect> candidates = new ArrayList<>();
+    CsvDialect best = new CsvDialect(',', true);
+    List<CsvDialect> candidates = new ArrayList<>();
     double highest = 0;
     for (char candidate : CANDIDATES) {
-      Dialect dialect = withQuotes(text, candidate);
+      CsvDialect dialect = withQuotes(text, candidate);
       candidates.add(dialect);
       double score = score(text, dialect);
       if (score > highest) {
@@ -58,7 +59,7 @@ final class DialectDetection {
         best = dialect;
       }
     }
-    Dialect blanks = withQuotes(text, ' ');
+    CsvDialect blanks = withQuotes(text, ' ');
     candidates.add(blanks);
     // Some programs write two tabs where a column is narrow.
     boolean onlyTabs = best.delimiter() == '\t' && text.head().indexOf(' ') < 0;
@@ -72,24 +73,24 @@ final class DialectDetection {
   }
 
   /** If a quote in a short file is never closed, quotes are ordinary characters. */
-  private static Dialect withQuotes(TableText text, char delimiter) throws IOException {
-    Dialect dialect = new Dialect(delimiter, true);
+  private static CsvDialect withQuotes(TableText text, char delimiter) throws IOException {
+    CsvDialect dialect = new CsvDialect(delimiter, true);
     if (text.head().indexOf('"') < 0 || !text.isHeadComplete()) {
       return dialect;
     }
-    try (RowParser parser = RowParser.ofHead(text, dialect)) {
+    try (CsvParser parser = CsvParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         // Only the end matters.
       }
-      return new Dialect(delimiter, !parser.endedInQuotes());
+      return new CsvDialect(delimiter, !parser.endedInQuotes());
     }
   }
 
-  private static double score(TableText text, Dialect dialect) throws IOException {
+  private static double score(TableText text, CsvDialect dialect) throws IOException {
     Map<Integer, RowsOfOneLength> byLength = new HashMap<>();
     int rows = 0;
-    try (RowParser parser = RowParser.ofHead(text, dialect)) {
+    try (CsvParser parser = CsvParser.ofHead(text, dialect)) {
       Row row = new Row();
       while (parser.read(row)) {
         if (row.filled(1) > 0) {

@@ -12,7 +12,7 @@ import java.util.Locale;
  * Splits text into rows of cells, holding one row in memory. Quoted cells may contain delimiters
  * and line breaks; a quote inside them is doubled. Lines end with \n, \r\n or \r. Not thread-safe.
  */
-final class RowParser implements Closeable {
+final class CsvParser implements Closeable {
   private static final int END = -1;
 
   private final String file;
@@ -29,7 +29,7 @@ final class RowParser implements Closeable {
   /**
    * @param file name of the file for messages
    */
-  RowParser(String file, Reader in, Dialect dialect) {
+  CsvParser(String file, Reader in, CsvDialect dialect) {
     this.file = file;
     this.in = in;
     this.delimiter = dialect.delimiter();
@@ -38,8 +38,8 @@ final class RowParser implements Closeable {
   }
 
   /** For the first lines only. */
-  static RowParser ofHead(TableText text, Dialect dialect) throws IOException {
-    return new RowParser(text.name(), new StringReader(text.head()), dialect);
+  static CsvParser ofHead(TableText text, CsvDialect dialect) throws IOException {
+    return new CsvParser(text.name(), new StringReader(text.head()), dialect);
   }
 
   /** Reads the next row; returns false after the last one. */

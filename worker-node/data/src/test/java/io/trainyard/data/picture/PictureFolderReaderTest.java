@@ -24,7 +24,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
 /** How pictures and their classes are read. */
-class PictureArchiveReaderTest extends PictureReaderFixture {
+class PictureFolderReaderTest extends PictureReaderFixture {
   @Test
   void readsAFolderForEachClass() throws IOException {
     PictureArchiveBuilder pictures =

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * @param groups as {@link Groups} describes them
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record EqualItems(StagedPool pool, int[] groups, String table) {
+public record DuplicateItems(StagedPool pool, int[] groups, String table) {
   private static final int MIN_GROUPS = 6;
   private static final int MIN_GROUPS_OF_CLASS = 3;
 
@@ -35,7 +35,7 @@ public record EqualItems(StagedPool pool, int[] groups, String table) {
    *
    * @param table the file of the rows whose origins name none
    */
-  public static EqualItems find(StagedPool pool, String table) throws IOException {
+  public static DuplicateItems find(StagedPool pool, String table) throws IOException {
     long[] hashes = new long[pool.size()];
     ByteBuffer item = pool.buffer();
     for (int i = 0; i < hashes.length; i++) {
@@ -45,13 +45,13 @@ public record EqualItems(StagedPool pool, int[] groups, String table) {
         hashes[i] = SeedMixer.mix(hashes[i] ^ part);
       }
     }
-    return new EqualItems(pool, Groups.byKey(hashes), table);
+    return new DuplicateItems(pool, Groups.byKey(hashes), table);
   }
 
   /** Joins groups of related items that have equal ones, and adds the warnings about those. */
   public static int[] joinedWith(SplitChoice choice, int[] related, List<DataWarning> warnings)
       throws IOException {
-    EqualItems equal = find(choice.pool(), "");
+    DuplicateItems equal = find(choice.pool(), "");
     ImportNote copies = equal.noteFor(choice.holdOut());
     warnings.addAll(equal.warnings(copies, items -> 0));
     if (copies != ImportNote.EQUAL_ITEMS) {

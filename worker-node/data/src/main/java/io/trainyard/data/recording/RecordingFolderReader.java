@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads archives of recordings, and whatever the user asks to be read as recordings. */
-public final class RecordingArchiveReader implements DataReader {
+public final class RecordingFolderReader implements DataReader {
   @Override
   public boolean recognises(Upload upload) throws IOException {
     UploadOptions options = upload.options();

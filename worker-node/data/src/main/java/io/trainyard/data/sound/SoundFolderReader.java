@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param others the readers of all other kinds
  */
-public record SoundArchiveReader(IOFunction<Upload, ParsedDataset> others) implements DataReader {
+public record SoundFolderReader(IOFunction<Upload, ParsedDataset> others) implements DataReader {
   private static final int TEXTS_PER_CLIP = 4;
-  private static final Logger LOG = LoggerFactory.getLogger(SoundArchiveReader.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SoundFolderReader.class);
 
   @Override
   public boolean recognises(Upload upload) throws IOException {

@@ -30,7 +30,7 @@ import java.util.zip.ZipException;
  *
  * @param besideSounds whether they may be transcripts, which only class folders make a dataset
  */
-public record TextArchiveReader(boolean besideSounds) implements DataReader {
+public record TextFolderReader(boolean besideSounds) implements DataReader {
   /** Sets of pictures may have a few .txt files for each picture, with its boxes or captions. */
   private static final int TEXTS_PER_PICTURE = 10;
 

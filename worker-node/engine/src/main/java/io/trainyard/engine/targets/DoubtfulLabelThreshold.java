@@ -8,7 +8,7 @@ import java.util.List;
  * Tells the mistakes of overlapping classes from wrong labels. The first gather where the model is
  * unsure. The second are as frequent among its surest answers as among all others.
  */
-final class ClassOverlap {
+final class DoubtfulLabelThreshold {
   /** Classes are well separated if the model leaves at most this share of the error of guessing. */
   private static final double SEPARATED = 1 / 3.0;
 
@@ -20,7 +20,7 @@ final class ClassOverlap {
   /** The mistakes of overlap spread over about so many times as many answers. */
   private static final int UNSURE_PER_MISTAKE = 3;
 
-  private ClassOverlap() {}
+  private DoubtfulLabelThreshold() {}
 
   /**
    * The probability from which an answer speaks against its label. Infinite if the outcome is

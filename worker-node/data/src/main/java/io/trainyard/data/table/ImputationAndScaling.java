@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * test items is known in advance. Takes one pass, with Welford's algorithm for the deviation
  * (Technometrics 4(3), 1962).
  */
-final class TrainingStatistics {
+final class ImputationAndScaling {
   /** A wider table could become too wide for a network, so its columns get no further inputs. */
   private static final int MOST_COLUMNS_TO_EXTEND = 2000;
 
@@ -40,7 +40,7 @@ final class TrainingStatistics {
   private final long sampleStep;
   private long rows;
 
-  private TrainingStatistics(List<TableColumn> columns, long trainingRows, long allRows) {
+  private ImputationAndScaling(List<TableColumn> columns, long trainingRows, long allRows) {
     int size = columns.size();
     int sampled = (int) Math.max(1, Math.min(trainingRows, SAMPLED_NUMBERS / Math.max(1, size)));
     this.columns = columns;
@@ -77,8 +77,8 @@ final class TrainingStatistics {
       throws IOException {
     StagedItems items = split.training();
     SplitAssignment splits = split.splits();
-    TrainingStatistics statistics =
-        new TrainingStatistics(columns, splits.size(Split.TRAINING), items.items());
+    ImputationAndScaling statistics =
+        new ImputationAndScaling(columns, splits.size(Split.TRAINING), items.items());
     StagedCells kept = new StagedCells(columns);
     ByteBuffer row = ByteBuffer.allocate(items.itemBytes());
     for (long index = 0; index < items.items(); index++) {

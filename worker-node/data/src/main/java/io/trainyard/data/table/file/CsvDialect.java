@@ -7,7 +7,7 @@ package io.trainyard.data.table.file;
  *     tabs
  * @param quotes whether cells may stand in double quotes
  */
-record Dialect(char delimiter, boolean quotes) {
+record CsvDialect(char delimiter, boolean quotes) {
   boolean blanks() {
     return delimiter == ' ';
   }

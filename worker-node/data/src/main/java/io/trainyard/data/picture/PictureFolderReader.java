@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a zip archive of pictures. Files that are not valid pictures are left out and reported.
  * Decodes on all free threads, with bounded memory, whatever the archive's size. Blocking.
  */
-public final class PictureArchiveReader implements DataReader {
+public final class PictureFolderReader implements DataReader {
 
   @Override
   public boolean recognises(Upload upload) {
