@@ -22,7 +22,7 @@ public final class MasterCore {
   private final WaitReasons waitReasons;
   private final DecisionAppender decisions;
   private final ClaimTimeouts claimTimeouts;
-  private final Dispatcher dispatcher;
+  private final RunScheduler dispatcher;
   private final SearchScheduler searches;
   private final ProbeScheduler kafkaProbeScheduler;
 
@@ -49,7 +49,7 @@ public final class MasterCore {
             dependencies.workerIsStarting());
     this.decisions = new DecisionAppender(dependencies.journal());
     this.claimTimeouts = new ClaimTimeouts(dependencies.timer());
-    this.dispatcher = new Dispatcher(decisions, dependencies.tasks(), workers, waitReasons);
+    this.dispatcher = new RunScheduler(decisions, dependencies.tasks(), workers, waitReasons);
     this.searches =
         new SearchScheduler(
             decisions, dispatcher, waitReasons, new HelpingWorkers(dependencies.timer()));

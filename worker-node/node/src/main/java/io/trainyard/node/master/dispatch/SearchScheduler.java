@@ -13,7 +13,7 @@ import java.util.Map;
 /** Starts, pauses and stops the trials of searches. For one thread; never blocks. */
 final class SearchScheduler {
   private final DecisionAppender decisions;
-  private final Dispatcher dispatcher;
+  private final RunScheduler dispatcher;
   private final WaitReasons waitReasons;
   private final HelpingWorkers helpingWorkers;
 
@@ -22,7 +22,7 @@ final class SearchScheduler {
 
   SearchScheduler(
       DecisionAppender decisions,
-      Dispatcher dispatcher,
+      RunScheduler dispatcher,
       WaitReasons waitReasons,
       HelpingWorkers helpingWorkers) {
     this.decisions = decisions;

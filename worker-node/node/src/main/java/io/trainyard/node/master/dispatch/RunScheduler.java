@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens attempts on free slots and sends their tasks. For one thread; never blocks. */
-final class Dispatcher {
-  private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+final class RunScheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(RunScheduler.class);
 
   private final DecisionAppender decisions;
   private final TaskSender tasks;
@@ -27,7 +27,7 @@ final class Dispatcher {
   private final WaitReasons waitReasons;
   private final Map<String, Long> declinedOffsets = new HashMap<>();
 
-  Dispatcher(
+  RunScheduler(
       DecisionAppender decisions,
       TaskSender tasks,
       WorkerRegistry workers,
@@ -56,7 +56,7 @@ final class Dispatcher {
 
   /** Opens attempts for queued runs on free slots. */
   void dispatch(RunRegistry registry) {
-    DispatchPlan.plan(
+    QueueAssignment.plan(
             registry,
             availableWorkers(),
             waitReasons::readyDataset,
@@ -67,12 +67,12 @@ final class Dispatcher {
 
   /** The free slots of each worker, by its id. */
   Map<String, Integer> freeSlots(RunRegistry registry) {
-    return DispatchPlan.freeSlots(registry, availableWorkers());
+    return QueueAssignment.freeSlots(registry, availableWorkers());
   }
 
   /** How many slots have no run, also if a heartbeat does not show it yet. */
   int countUnassignedSlots(RunRegistry registry) {
-    return DispatchPlan.unassignedSlots(registry, availableWorkers()).values().stream()
+    return QueueAssignment.unassignedSlots(registry, availableWorkers()).values().stream()
         .mapToInt(slots -> Math.max(0, slots))
         .sum();
   }
@@ -83,7 +83,7 @@ final class Dispatcher {
         .toList();
   }
 
-  private void open(DispatchPlan.PlannedAttempt attempt, RunRegistry registry) {
+  private void open(QueueAssignment.PlannedAttempt attempt, RunRegistry registry) {
     String workerId = attempt.worker().owner().workerId();
     RunError failure = waitReasons.failure(attempt.run()).orElse(null);
     Estimate earlier =
@@ -95,7 +95,7 @@ final class Dispatcher {
 
   /** Sends the task once the journal has confirmed that the AttemptOpened counts. */
   private void send(
-      DispatchPlan.PlannedAttempt attempt,
+      QueueAssignment.PlannedAttempt attempt,
       long openedAt,
       @Nullable RunError runFailure,
       @Nullable Estimate earlier) {
@@ -118,7 +118,7 @@ final class Dispatcher {
   }
 
   private static void logSent(
-      DispatchPlan.PlannedAttempt attempt, int partition, @Nullable Throwable failure) {
+      QueueAssignment.PlannedAttempt attempt, int partition, @Nullable Throwable failure) {
     var line =
         (failure == null ? LOG.atDebug() : LOG.atWarn())
             .addKeyValue("runId", attempt.run().id())

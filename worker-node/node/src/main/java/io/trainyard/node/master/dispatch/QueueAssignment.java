@@ -18,11 +18,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Assigns queued runs to workers. A pure function of the run registry and the heartbeats. */
-final class DispatchPlan {
+final class QueueAssignment {
   private static final Set<Attempt.Outcome> FAILED_OUTCOMES =
       EnumSet.of(Attempt.Outcome.EXPIRED, Attempt.Outcome.LOST, Attempt.Outcome.FAILED);
 
-  private DispatchPlan() {}
+  private QueueAssignment() {}
 
   /** An attempt to open on a free slot. */
   record PlannedAttempt(Run run, int attempt, Heartbeat.OfWorker worker, String datasetId) {}

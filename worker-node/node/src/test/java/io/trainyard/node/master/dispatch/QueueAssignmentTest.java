@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-class DispatchPlanTest {
+class QueueAssignmentTest {
   private final RunScenario scenario = new RunScenario();
 
   @Test
@@ -24,7 +24,7 @@ class DispatchPlanTest {
     Owner two = scenario.worker("worker-2");
     scenario.submitted("a").submitted("b").submitted("c");
 
-    assertThat(plan(List.of(heartbeat(two, 1), heartbeat(one, 1)), DispatchPlanTest::ready))
+    assertThat(plan(List.of(heartbeat(two, 1), heartbeat(one, 1)), QueueAssignmentTest::ready))
         .containsExactly("a on worker-1", "b on worker-2");
   }
 
@@ -33,7 +33,7 @@ class DispatchPlanTest {
     Owner one = scenario.worker("worker-1");
     scenario.submitted("a").submitted("b").then(new AttemptOpened("a", 1, "worker-1", "d"));
 
-    assertThat(plan(List.of(heartbeat(one, 1)), DispatchPlanTest::ready)).isEmpty();
+    assertThat(plan(List.of(heartbeat(one, 1)), QueueAssignmentTest::ready)).isEmpty();
   }
 
   @Test
@@ -42,7 +42,7 @@ class DispatchPlanTest {
     scenario.worker("worker-1");
     scenario.submitted("a");
 
-    assertThat(plan(List.of(heartbeat(old, 1)), DispatchPlanTest::ready)).isEmpty();
+    assertThat(plan(List.of(heartbeat(old, 1)), QueueAssignmentTest::ready)).isEmpty();
   }
 
   @Test
@@ -50,7 +50,7 @@ class DispatchPlanTest {
     Owner one = scenario.worker("worker-1");
     scenario.submitted("a");
 
-    assertThat(plan(List.of(heartbeat(one, 1, List.of())), DispatchPlanTest::ready)).isEmpty();
+    assertThat(plan(List.of(heartbeat(one, 1, List.of())), QueueAssignmentTest::ready)).isEmpty();
   }
 
   @Test
@@ -59,9 +59,9 @@ class DispatchPlanTest {
     Owner two = scenario.worker("worker-2");
     scenario.submitted("a").opened("a", 1).then(new ClaimExpired("a", 1));
 
-    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), DispatchPlanTest::ready))
+    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), QueueAssignmentTest::ready))
         .containsExactly("a on worker-2");
-    assertThat(plan(List.of(heartbeat(one, 1)), DispatchPlanTest::ready))
+    assertThat(plan(List.of(heartbeat(one, 1)), QueueAssignmentTest::ready))
         .containsExactly("a on worker-1");
   }
 
@@ -124,7 +124,7 @@ class DispatchPlanTest {
   private List<String> plan(List<Heartbeat.OfWorker> workers, AttemptOpened pending) {
     return plan(
         workers,
-        DispatchPlanTest::ready,
+        QueueAssignmentTest::ready,
         id -> Optional.<JournalEvent>of(pending).filter(event -> id.equals(pending.runId())));
   }
 
@@ -132,7 +132,7 @@ class DispatchPlanTest {
       List<Heartbeat.OfWorker> workers,
       Function<Run, Optional<String>> ready,
       Function<String, Optional<JournalEvent>> pending) {
-    return DispatchPlan.plan(
+    return QueueAssignment.plan(
             scenario.registry(),
             workers,
             ready,
