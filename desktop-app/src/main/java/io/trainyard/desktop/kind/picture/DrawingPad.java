@@ -28,6 +28,10 @@ public final class DrawingPad extends Region {
   private static final double MIN_SIZE = 160;
 
   private final Canvas canvas = new Canvas();
+
+  /** Only around the canvas, because strokes beside it draw nothing. */
+  private final Region frame = new Region();
+
   private final ActiveTheme activeTheme;
 
   private final Consumer<HandDrawing> onChange;
@@ -53,7 +57,9 @@ public final class DrawingPad extends Region {
     setFocusTraversable(true);
     setMinSize(MIN_SIZE, MIN_SIZE);
     canvas.setManaged(false);
-    getChildren().add(canvas);
+    frame.setManaged(false);
+    frame.getStyleClass().add("frame");
+    getChildren().addAll(frame, canvas);
     canvas.setOnMousePressed(this::pressed);
     canvas.setOnMouseDragged(this::dragged);
     canvas.setOnMouseClicked(event -> choose());
@@ -149,6 +155,7 @@ public final class DrawingPad extends Region {
       canvas.setHeight(side);
     }
     canvas.relocate(Math.floor((getWidth() - side) / 2), Math.floor((getHeight() - side) / 2));
+    frame.resizeRelocate(canvas.getLayoutX() - 1, canvas.getLayoutY() - 1, side + 2, side + 2);
     draw();
   }
 

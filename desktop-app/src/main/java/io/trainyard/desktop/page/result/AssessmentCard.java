@@ -71,7 +71,7 @@ final class AssessmentCard {
     this.confusion = new ConfusionView(changes);
     for (Tab tab : Tab.values()) {
       String word = tab.name().toLowerCase(Locale.ROOT);
-      tabs.put(tab, choice.add(texts.get("result.tab." + word, 0), () -> card.body(content(tab))));
+      tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));
       button(tab).setId("result-" + word);
     }
     button(Tab.MISTAKES).setOnAction(event -> mistakes.focusFirst());
@@ -158,10 +158,9 @@ final class AssessmentCard {
   }
 
   private void showMistakes(RunView run, Assessment assessment) {
-    long count = Math.max(assessment.mistakes().total(), assessment.doubtfulLabels().total());
-    button(Tab.MISTAKES).setText(texts.get("result.tab.mistakes", count));
+    boolean any = assessment.mistakes().total() + assessment.doubtfulLabels().total() > 0;
     mistakes.show(
-        offer(Tab.MISTAKES, count > 0) ? Objects.requireNonNullElse(run.datasetId(), "") : "",
+        offer(Tab.MISTAKES, any) ? Objects.requireNonNullElse(run.datasetId(), "") : "",
         assessment.classes().stream().map(ClassFigures::name).toList(),
         ItemFilter.ofModel(run.runId(), ItemFilter.Only.MISTAKES));
   }

@@ -259,7 +259,7 @@ class ResultViewTest {
   void noGermanTextIsCutOffInTheSmallestWindow() throws Exception {
     show(Language.GERMAN, assessment(GOOD), findings());
 
-    for (String tab : List.of("Klassen", "Fehler (2)", "Wichtige Spalten", "Schwelle")) {
+    for (String tab : List.of("Klassen", "Fehler", "Wichtige Spalten", "Schwelle")) {
       press(tab);
       assertThat(WindowThread.get(() -> CutOffTexts.in(view))).as(tab).isEmpty();
     }
