@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 record PromQlExpression(String where, String text, boolean shown) {
   private static final Pattern LABEL_LISTS =
       Pattern.compile("\\b(?:by|without|on|ignoring|group_left|group_right)\\s*\\([^)]*\\)");
+  private static final Pattern LABEL_ARGUMENT = Pattern.compile("(?<=\\()\"\\w+\"");
   private static final Pattern RANGES = Pattern.compile("\\[[^\\]]*]");
   private static final Pattern SELECTOR =
       Pattern.compile("(?<![\\w:.])([a-zA-Z_:][\\w:]*)\\s*(\\{[^}]*})?\\s*(\\(?)");
@@ -52,7 +53,7 @@ record PromQlExpression(String where, String text, boolean shown) {
   /** The selected series: names with their label matchers. */
   Stream<String> selectors() {
     String bare = RANGES.matcher(LABEL_LISTS.matcher(text).replaceAll(" ")).replaceAll("");
-    Matcher found = SELECTOR.matcher(bare);
+    Matcher found = SELECTOR.matcher(LABEL_ARGUMENT.matcher(bare).replaceAll(""));
     List<String> selectors = new ArrayList<>();
     while (found.find()) {
       boolean function = !found.group(3).isEmpty();
