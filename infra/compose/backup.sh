@@ -48,5 +48,5 @@ case "$*" in
     require_stopped
     "$1"
     ;;
-  *) fail "Usage: docker-compose run --rm -T backup save >FILE, or docker-compose run --rm -T backup restore <FILE" ;;
+  *) fail "Give save or restore; see Backup in docs/operate/compose.md." ;;
 esac

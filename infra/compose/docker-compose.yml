@@ -346,7 +346,7 @@ services:
       TRAINYARD_HTTP_ALLOWED_HOSTS: worker
     volumes: ["threads:/var/lib/trainyard-threads", "node-secrets:/run/trainyard:ro"]
 
-  # Runs only on request, while the cluster is stopped: docker-compose run --rm -T backup save >FILE, or restore <FILE
+  # Runs only on request, while the cluster is stopped. docs/operate/compose.md has the commands.
   backup:
     # Has GNU tar, and needs no build on a new computer.
     image: cassandra:5.0.9
