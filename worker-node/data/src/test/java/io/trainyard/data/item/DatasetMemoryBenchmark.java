@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * Measures one epoch of the data path for docs/reference/performance.md, without stores and without
- * a network; run it by hand. The argument is a folder on the disk to measure. Prints the largest
- * heap that survived a garbage collection, and the items per second without these collections.
- * Needs {@code -XX:MarkSweepDeadRatio=0}, without which a collection leaves some garbage in place.
+ * Measures one epoch of the data path for infra/benchmarks/README.md, without stores and without a
+ * network; run it by hand. The argument is a folder on the disk to measure. Prints the largest heap
+ * that survived a garbage collection, and the items per second without these collections. Needs
+ * {@code -XX:MarkSweepDeadRatio=0}, without which a collection leaves some garbage in place.
  */
 final class DatasetMemoryBenchmark {
   private static final int MNIST_ITEMS = 60_000;

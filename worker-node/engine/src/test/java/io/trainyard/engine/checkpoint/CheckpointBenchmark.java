@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Measures checkpoints for docs/reference/performance.md; run it by hand. Prints medians of many
- * warm runs: bytes, and milliseconds for the copy on the learning thread, for encoding with both
+ * Measures checkpoints for infra/benchmarks/README.md; run it by hand. Prints medians of many warm
+ * runs: bytes, and milliseconds for the copy on the learning thread, for encoding with both
  * checksums, and for reading.
  */
 final class CheckpointBenchmark {

@@ -21,8 +21,8 @@ import java.util.stream.LongStream;
 
 /**
  * Measures the test accuracy of an MLP with default hyperparameters on tables, for
- * docs/reference/performance.md; run it by hand. Each argument is {@code FILE=LABEL}. Prints the
- * mean of five trainings, each of which leaves out one in five rows of each class for the test.
+ * infra/benchmarks/README.md; run it by hand. Each argument is {@code FILE=LABEL}. Prints the mean
+ * of five trainings, each of which leaves out one in five rows of each class for the test.
  */
 final class TableAccuracyBenchmark {
   private static final int FOLDS = 5;

@@ -14,9 +14,8 @@ import java.time.Clock;
 import java.time.Instant;
 
 /**
- * Adds the runs of a month to a stopped home of the embedded mode, for
- * docs/reference/performance.md. They share the model of its newest run. Run it by hand with the
- * home and the number of runs.
+ * Adds the runs of a month to a stopped home of the embedded mode, for infra/benchmarks/README.md.
+ * They share the model of its newest run. Run it by hand with the home and the number of runs.
  */
 final class ManyRunsBenchmark {
   private ManyRunsBenchmark() {}

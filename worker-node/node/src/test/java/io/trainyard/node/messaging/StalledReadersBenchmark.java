@@ -25,8 +25,8 @@ import java.util.Objects;
 
 /**
  * Measures whether clients that open an event stream and never read it make a run slower, for
- * docs/reference/performance.md. Run it by hand with an empty folder and the number of pairs of
- * runs as arguments, and the system property {@code trainyard.lib} of a distribution.
+ * infra/benchmarks/README.md. Run it by hand with an empty folder and the number of pairs of runs
+ * as arguments, and the system property {@code trainyard.lib} of a distribution.
  */
 final class StalledReadersBenchmark {
   private static final int READERS = 20;
