@@ -31,7 +31,11 @@ enum ModelToRecord {
   TREES("--label price --predict number --folds 2 --units 8 --epochs 10"),
   TAGS("mlp --label tags --predict tags --folds 2 --units 8 --epochs 30"),
   FORECAST("mlp --label sales --horizon 7 --encoder none --units 8 --epochs 5"),
-  SOUNDS("mlp --encoder none --folds 2 --units 4 --epochs 10");
+  SOUNDS("mlp --encoder none --folds 2 --units 4 --epochs 10"),
+  RECEIPTS(
+      "mlp --label sales --horizon 7 --every day --holidays DE --encoder none --units 8 --epochs 5"),
+  VECTORS("mlp --label tags --predict tags --folds 2 --units 8 --epochs 30"),
+  RARE("mlp --label fraud --folds 2 --units 8 --epochs 30");
 
   private static final List<String> TOWNS = List.of("Köln", "Lyon", "Porto", "");
   private static final List<String> THINGS = List.of("film", "café", "hotel", "book", "trip");
@@ -68,7 +72,9 @@ enum ModelToRecord {
       case CLASSES -> table(8, random) + "K999,Atlantis,1950-01-01,90000,maybe,basic\n";
       case NUMBER, TREES -> table(8, random) + "Atlantis,90000,1\n";
       case TAGS -> table(8, random) + "9000,1,big\n";
-      case FORECAST -> table(130, random);
+      case VECTORS -> table(8, random) + "9000,1,[1 0 0]\n";
+      case RARE -> table(2, random) + "9000,1,no\n";
+      case FORECAST, RECEIPTS -> table(130, random);
       case SOUNDS -> Json.text(Map.of("items", List.of(clip(0.3, random), clip(2.9, random))));
       case TEXTS -> table(8, random) + "Zwölf Boxkämpfer jagen Viktor quer über den Deich,happy\n";
       case RECORDINGS -> table(4, random) + lines(32, t -> "99," + t + ",500,-" + t + "00,slow");
@@ -86,6 +92,9 @@ enum ModelToRecord {
           "customer,town,since,visits,member,plan\n" + lines(items, i -> customer(i, random));
       case TAGS -> "size,age,tags\n" + lines(items, i -> tagged(random));
       case FORECAST -> "date,store,sales\n" + lines(2 * items, i -> day(i, random));
+      case RECEIPTS -> "time,store,sales\n" + lines(6 * items, i -> receipt(i, random));
+      case VECTORS -> "size,age,tags\n" + lines(items, i -> vector(random));
+      case RARE -> "amount,age,fraud\n" + lines(4 * items, i -> payment(random));
       case NUMBER, TREES -> "town,area,price\n" + lines(items, i -> house(random));
       case TEXTS -> "review,mood\n" + lines(items, i -> review(i, random));
       case RECORDINGS -> "id,time,x,y,label\n" + lines(items / 2 * 32, i -> step(i, random));
@@ -125,6 +134,27 @@ enum ModelToRecord {
     int day = row / 2;
     int sales = 50 * (1 + row % 2) + 10 * (day % 7) + random.nextInt(9);
     return LocalDate.of(2024, 1, 1).plusDays(day) + "," + TOWNS.get(row % 2) + "," + sales;
+  }
+
+  /** Three a day in each of two stores, which are closed on Sundays. */
+  private static String receipt(int row, Random random) {
+    int openDay = row / 6;
+    LocalDate date = LocalDate.of(2023, 12, 4).plusDays(openDay + openDay / 6);
+    int sales = 10 + 5 * (openDay % 6) + random.nextInt(9);
+    String time = (10 + row % 6) + ":" + (10 + random.nextInt(50));
+    return date + " " + time + "," + TOWNS.get(row % 2) + "," + sales;
+  }
+
+  private static String vector(Random random) {
+    int size = random.nextInt(100);
+    int age = random.nextInt(100);
+    return "%s,%s,[%s %s %s]".formatted(size, age, size / 50, 1 - size / 50, age / 50);
+  }
+
+  private static String payment(Random random) {
+    int amount = random.nextInt(1000);
+    boolean fraud = amount > 700 && random.nextInt(3) == 0;
+    return amount + "," + random.nextInt(100) + "," + (fraud ? "yes" : "no");
   }
 
   private static Path writeClips(Path folder, Random random) throws IOException {

@@ -258,6 +258,23 @@ class ReleasedClientIT {
     assertThat(seenRun("tags as the label").at("/view/predictsTags").asBoolean()).isTrue();
   }
 
+  @Test
+  void readsWhatCameWithVersion040(@TempDir Path data) throws IOException {
+    assumeTrue(release.history().contains(Release.V0_4_0), "This client is older.");
+    String pictures = seenRun(PICTURE_RUN).at("/view/runId").asText();
+    String forecast = seenRun("forecast").at("/view/runId").asText();
+    Path sales = TinyDataset.SALES.content().write(data);
+
+    JsonNode more = client.run(cluster, "ListItemsAndTotals", pictures, forecast, sales.toString());
+
+    assertThat(more.at("/items/items").findValuesAsText("label")).containsExactly("flat", "flat");
+    assertThat(more.at("/labels/items")).hasSize(more.at("/labels/total").asInt());
+    assertThat(more.at("/labels/items").findValuesAsText("answer")).contains("flat", "upright");
+    assertThat(more.at("/versions/datasets/0/allowedChanges/additions").asBoolean()).isTrue();
+    assertThat(more.at("/forecast/totals/0/from").asText()).isEqualTo("2025-02-01");
+    assertThat(more.at("/forecast/totals/0/number/high").asDouble()).isPositive();
+  }
+
   private static void assertAssessed(JsonNode assessments) {
     for (String run : RUN_IDS.values()) {
       JsonNode result = seen.path("runs").path(run).at("/view/result");
