@@ -377,6 +377,11 @@ public enum ReasonCode {
   FILES_NOT_LISTED,
   GROUP_NEEDS_TABLE,
   NAMES_UNMATCHED,
+  LABELS_UNREADABLE,
+  LABEL_TABLES_TOO_LARGE,
+  LABELS_ARE_BOXES,
+  LABELS_ARE_SPANS,
+  SAMPLES_ARE_DOCUMENTS,
   TEXTS_WITHOUT_CLASSES,
   NO_TEXTS,
   /** Neither folders nor names nor tables tell the classes of the clips (file). */

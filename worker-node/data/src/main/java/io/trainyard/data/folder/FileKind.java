@@ -2,7 +2,9 @@ package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.DatasetErrors;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,19 @@ public record FileKind(
 
   /** Whether a file may list the items. */
   boolean isTable(ArchivePath path) {
-    return (path.isTable() || path.ending().equals("jsonl")) && !counts(path);
+    return (path.isTable() || path.ending().equals("jsonl") || EdgeImpulseLabels.isIndex(path))
+        && !counts(path);
+  }
+
+  boolean mayHaveBoxes() {
+    return none == ReasonCode.NO_PICTURES;
+  }
+
+  /** For labels of parts of the items, which this file has. */
+  TrainyardException refuseRegions(ArchivePath file) {
+    return DatasetErrors.invalidFile(
+        mayHaveBoxes() ? ReasonCode.LABELS_ARE_BOXES : ReasonCode.LABELS_ARE_SPANS,
+        file.toString());
   }
 
   boolean counts(ArchivePath path) {

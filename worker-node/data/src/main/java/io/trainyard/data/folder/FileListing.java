@@ -12,14 +12,13 @@ import io.trainyard.data.table.predict.TableRows;
 import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +28,11 @@ final class FileListing {
   private final TableRows rows;
   private final FileKind kind;
   private final List<TagSurvey> columns;
-  private final Map<Naming, Set<String>> found = new LinkedHashMap<>();
+  private final Map<Naming, Map<String, Integer>> found = new LinkedHashMap<>();
   private final @Nullable Naming naming;
+  private final TableReach reach;
+  private final BoxColumns boxes;
+  private final boolean repeatsFiles;
   private long size;
 
   /** With an ending, a name is no mere number that happens to be that of a file. */
@@ -51,8 +53,9 @@ final class FileListing {
         rows.columns().stream()
             .map(name -> new TagSurvey(name, new LinkedHashSet<>(), tagSeparator))
             .toList();
+    this.boxes = new BoxColumns(rows.columns());
     rows.forEach(row -> add(row, files));
-    int most = found.values().stream().mapToInt(Set::size).max().orElse(0);
+    int most = found.values().stream().mapToInt(Map::size).max().orElse(0);
     this.naming =
         found.keySet().stream()
             .filter(one -> Shares.isMost(matches(one), most))
@@ -61,15 +64,19 @@ final class FileListing {
                     .thenComparing(Naming::form)
                     .thenComparing(one -> -matches(one)))
             .orElse(null);
+    Map<String, Integer> listed = found.getOrDefault(naming, Map.of());
+    this.reach = new TableReach(path, listed.keySet(), files);
+    this.repeatsFiles = listed.values().stream().anyMatch(count -> count > 1);
     found.clear();
   }
 
   private int matches(Naming one) {
-    return found.getOrDefault(one, Set.of()).size();
+    return found.getOrDefault(one, Map.of()).size();
   }
 
   private void add(List<String> row, FileNames files) {
     size++;
+    boxes.add(row);
     for (int column = 0; column < row.size(); column++) {
       String cell = row.get(column).strip();
       if (columns.get(column).cells().size() <= ClassNumbering.MAX_CLASSES) {
@@ -81,8 +88,8 @@ final class FileListing {
         if (files.find(name).isPresent()) {
           found
               .computeIfAbsent(
-                  new Naming(column, form, !cell.endsWith(name)), one -> new HashSet<>())
-              .add(name);
+                  new Naming(column, form, !cell.endsWith(name)), one -> new HashMap<>())
+              .merge(name, 1, Integer::sum);
         }
       }
     }
@@ -90,6 +97,33 @@ final class FileListing {
 
   boolean listsFiles() {
     return naming != null;
+  }
+
+  TableReach reach() {
+    return reach;
+  }
+
+  NameForm form() {
+    return Objects.requireNonNull(naming).form();
+  }
+
+  boolean hasBoxes() {
+    return kind.mayHaveBoxes() && boxes.arePresent();
+  }
+
+  /** Whether it marks parts of files, in any form. */
+  boolean hasRegions() {
+    return hasBoxes() || columns.stream().anyMatch(BoxColumns::hasRegions);
+  }
+
+  /** Whether its rows are objects, of which a picture can show several. */
+  boolean listsObjects() {
+    return repeatsFiles && hasBoxes();
+  }
+
+  /** Roboflow's table has a column for each class, and no other. */
+  boolean isOfRoboflow() {
+    return path.file().equals("_classes.csv");
   }
 
   ArchivePath path() {
@@ -142,7 +176,7 @@ final class FileListing {
 
   /** One of the {@link #namesOf} the file of a row. */
   String nameIn(List<String> row) {
-    return Objects.requireNonNull(naming).form().ofCell(written(row), kind);
+    return form().ofCell(written(row), kind);
   }
 
   /** For a file that the table lacks. */
@@ -154,7 +188,7 @@ final class FileListing {
   }
 
   List<String> namesOf(ArchivePath file) {
-    return Objects.requireNonNull(naming).form().ofFile(file, kind);
+    return form().ofFile(file, kind);
   }
 
   /** For a table that lists none of the files, with a cell that seems meant to. */

@@ -1,87 +1,156 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.CloseOnFailure;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.predict.TableRows;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import org.apache.commons.io.IOUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The tables of an archive, unpacked until this is closed. Not thread-safe. */
 final class FileListings implements Closeable {
-  private static final int MAX_TABLES = 8;
-  private static final int MAX_TABLE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
+  static final int MAX_TABLES = 1000;
+  static final int MAX_TABLE_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 512 << 20;
 
-  /** Each picture may have a .txt file with its boxes, and the training decides on the columns. */
-  private static final Comparator<ArchivePath> LIKELY_FIRST =
-      Comparator.comparing((ArchivePath path) -> path.ending().equals("txt"))
-          .thenComparing(path -> FileListing.splitOf(path).orElse(Split.TRAINING));
+  /** Of the tables that list no file, so many are kept to say why. */
+  private static final int MAX_UNMATCHED = 8;
 
+  private static final int START_BYTES = 4096;
   private static final Logger LOG = LoggerFactory.getLogger(FileListings.class);
 
   private final List<FileListing> all = new ArrayList<>();
   private final List<Closeable> opened = new ArrayList<>();
+  private final UnreadTables unread = new UnreadTables();
+  private final UntrustedZipFile zip;
+  private final Path folder;
+  private final FileKind kind;
+  private final FileNames files;
+  private final LabelChoice choice;
+  private int tables;
+  private int unmatched;
+  private long room = MAX_BYTES;
 
-  private FileListings() {}
+  private FileListings(
+      UntrustedZipFile zip, Path folder, FileKind kind, FileNames files, LabelChoice choice) {
+    this.zip = zip;
+    this.folder = folder;
+    this.kind = kind;
+    this.files = files;
+    this.choice = choice;
+  }
 
-  /** The sample of a competition's submission has no labels, although it looks so. */
   static FileListings open(
       UntrustedZipFile zip, Path folder, FileKind kind, FileNames files, LabelChoice choice)
       throws IOException {
-    Map<ArchivePath, ZipEntry> tables = new LinkedHashMap<>();
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.isTable(path) && !path.file().toLowerCase(Locale.ROOT).contains("submission")) {
-            tables.put(path, entry);
+    FileListings listings = new FileListings(zip, folder, kind, files, choice);
+    return CloseOnFailure.get(
+        listings,
+        () -> {
+          for (var table : TableEntries.of(zip, kind, files.files())) {
+            listings.add(table.getKey(), table.getValue());
           }
+          return listings;
         });
-    FileListings listings = new FileListings();
-    try {
-      for (ArchivePath path :
-          tables.keySet().stream().sorted(LIKELY_FIRST).limit(MAX_TABLES).toList()) {
-        try (InputStream in = zip.open(Objects.requireNonNull(tables.get(path)))) {
-          TableRows rows = listings.unpack(in, path, folder, choice);
-          listings.all.add(new FileListing(path, rows, kind, files, choice.tagSeparator()));
-        } catch (TrainyardException | ZipException | EOFException e) {
-          LOG.debug("{} is no table, but for example a licence: {}", path, e.getMessage());
-        }
+  }
+
+  private void add(ArchivePath path, ZipEntry entry) throws IOException {
+    String start = "";
+    try (InputStream in = zip.open(entry)) {
+      start = new String(in.readNBytes(START_BYTES), StandardCharsets.UTF_8);
+      if (!(kind.mayHaveBoxes() && BoxFiles.isYolo(start))) {
+        reserve(entry.getSize());
+        read(path, unpack(path, entry));
       }
-      return listings;
-    } catch (IOException | RuntimeException e) {
-      listings.close();
-      throw e;
+    } catch (ZipException | EOFException e) {
+      unread.add(path, CodedReason.of(ReasonCode.FILE_DAMAGED, path.toString()).sentence());
+    } catch (TrainyardException e) {
+      if (UnreadTables.isMeantAsTable(path, start, kind)) {
+        unread.add(path, e.problem().detail());
+      } else {
+        LOG.debug("{} is no table: {}", path, e.getMessage());
+      }
     }
   }
 
-  private TableRows unpack(InputStream in, ArchivePath path, Path folder, LabelChoice choice)
-      throws IOException {
+  private void reserve(long bytes) {
+    if (++tables > MAX_TABLES || bytes > Math.min(MAX_TABLE_BYTES, room)) {
+      throw DatasetErrors.invalidFile(
+          ReasonCode.LABEL_TABLES_TOO_LARGE, MAX_TABLES, MAX_TABLE_BYTES >> 20, MAX_BYTES >> 20);
+    }
+    room -= bytes;
+  }
+
+  private Path unpack(ArchivePath path, ZipEntry entry) throws IOException {
     Path copy = Files.createTempFile(folder, "labels-", ".staged");
     opened.add(() -> PatientFiles.delete(copy));
-    Files.write(copy, in.readNBytes(MAX_TABLE_BYTES));
+    try (InputStream in = zip.open(entry)) {
+      byte[] content = in.readNBytes((int) entry.getSize());
+      if (in.read() >= 0) {
+        throw new ZipException("larger than the archive says");
+      } else if (EdgeImpulseLabels.isIndex(path)) {
+        EdgeImpulseLabels.convert(new ByteArrayInputStream(content), copy);
+      } else {
+        Files.write(copy, content);
+      }
+    }
+    return copy;
+  }
+
+  private void read(ArchivePath path, Path copy) throws IOException {
     TableRows rows =
         TableRows.openWith(new DatasetFile(copy, path.file()), folder, choice.column());
-    opened.add(0, rows);
-    return rows;
+    FileListing table =
+        CloseOnFailure.get(
+            rows, () -> new FileListing(path, rows, kind, files, choice.tagSeparator()));
+    if (table.listsFiles() || ++unmatched <= MAX_UNMATCHED) {
+      opened.add(0, rows);
+      all.add(table);
+    } else {
+      rows.close();
+    }
+  }
+
+  UnreadTables unread() {
+    return unread;
+  }
+
+  /** Throws INVALID_DATASET if the columns that an option names can only be in an unread table. */
+  void require(@Nullable String columns) {
+    if (columns != null
+        && Stream.of(columns, columns.split(",", -1)[0])
+            .noneMatch(name -> all.stream().anyMatch(table -> table.find(name) >= 0))) {
+      unread.refuseAny();
+    }
+  }
+
+  /** A file that marks parts of the items, such as the boxes around objects. */
+  Optional<ArchivePath> regions() throws IOException {
+    Optional<ArchivePath> table =
+        all.stream().filter(FileListing::hasRegions).map(FileListing::path).findFirst();
+    return table.isEmpty() && kind.mayHaveBoxes() ? BoxFiles.firstIn(zip) : table;
   }
 
   List<FileListing> all() {

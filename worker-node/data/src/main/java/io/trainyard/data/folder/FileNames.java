@@ -3,15 +3,26 @@ package io.trainyard.data.folder;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.item.SeedMixer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The names of an archive's items, or of a sample of them, by which a table may list them. */
 final class FileNames {
   private static final int SAMPLED = 10_000;
 
+  /** So that the table of a small folder finds some of its files in any sample. */
+  private static final int FIRST_OF_FOLDER = 5;
+
+  /** Fewer names can repeat by chance. */
+  private static final int NUMBERED_ANEW = 3;
+
   private final Map<String, SplitAndClass> places = new HashMap<>();
+  private final Map<String, List<List<String>>> folders = new HashMap<>();
+  private final Map<List<String>, Integer> sizes = new HashMap<>();
   private final int step;
   private int files;
   private int namesakes;
@@ -26,16 +37,36 @@ final class FileNames {
   void add(ArchivePath file, SplitAndClass place, FileKind kind) {
     example = files++ == 0 ? file.toString() : example;
     String name = kind.stem(file.file());
-    if (Math.floorMod(SeedMixer.mix(name.hashCode()), step) == 0) {
-      namesakes += places.getOrDefault(name, place).split() == place.split() ? 0 : 1;
-      NameForm.AS_WRITTEN.ofFile(file, kind).forEach(key -> places.put(key, place));
-      NameForm.UPLOADED.ofFile(file, kind).forEach(key -> places.put(key, place));
+    boolean drawn = Math.floorMod(SeedMixer.mix(name.hashCode()), step) == 0;
+    namesakes += drawn && places.getOrDefault(name, place).split() != place.split() ? 1 : 0;
+    if (drawn || sizes.merge(file.folders(), 1, Integer::sum) <= FIRST_OF_FOLDER) {
+      for (NameForm form : List.of(NameForm.AS_WRITTEN, NameForm.UPLOADED)) {
+        for (String key : form.ofFile(file, kind)) {
+          places.put(key, place);
+          folders.computeIfAbsent(key, first -> new ArrayList<>(1)).add(file.folders());
+        }
+      }
     }
+  }
+
+  /** Where the files of the sample with this name lie. */
+  List<List<String>> foldersOf(String name) {
+    return folders.getOrDefault(name, List.of());
+  }
+
+  /** Whether so many repeated names show that each folder or split counts its files anew. */
+  static boolean areNumberedAnew(int repeated) {
+    return repeated >= NUMBERED_ANEW;
   }
 
   /** Empty if no file of the sample has this name. */
   Optional<SplitAndClass> find(String name) {
     return Optional.ofNullable(places.get(name));
+  }
+
+  /** The classes that folders give. */
+  Stream<String> folderClasses() {
+    return places.values().stream().flatMap(place -> place.className().stream());
   }
 
   int files() {

@@ -1,8 +1,11 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -13,10 +16,12 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,6 +40,7 @@ final class FilePlaces {
   private final @Nullable LabelTable table;
   private final @Nullable FileNameClasses names;
   private final ListedGroups groups;
+  private final List<String> doubts = new ArrayList<>();
   private boolean lackClasses;
 
   /**
@@ -57,11 +63,17 @@ final class FilePlaces {
     this.layout = layout;
     this.choice = choice;
     this.forms =
-        Stream.of(FileNameClasses.NUMBERED, FileNameClasses.DOTTED, FileNameClasses.LEADING)
+        Stream.of(
+                FileNameClasses.NUMBERED,
+                FileNameClasses.INGESTED,
+                FileNameClasses.DOTTED,
+                FileNameClasses.LEADING)
             .map(form -> new FileNameClasses(kind, form))
             .toList();
     FileNames files = readNames();
     try (FileListings tables = FileListings.open(zip, folder, kind, files, choice)) {
+      tables.require(choice.column());
+      tables.require(test || UploadOptions.NO_GROUP.equals(choice.group()) ? null : choice.group());
       boolean needed = choice.asksForTable() || !(layout.hasClasses() || forms.get(0).areClasses());
       table =
           lackClasses
@@ -71,14 +83,60 @@ final class FilePlaces {
           table == null && !layout.hasClasses()
               ? forms.stream().filter(FileNameClasses::areClasses).findFirst().orElse(null)
               : null;
-      if (table == null
-          && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null))) {
-        throw withoutLabels(tables.all(), files);
-      }
+      check(tables, files);
       groups =
           ListedGroups.of(
               tables.ofFiles(), table, name -> classOf(name, files), files, choice.group(), test);
     }
+  }
+
+  /** Refuses files without labels, and notes what else may have been meant as their labels. */
+  private void check(FileListings tables, FileNames files) throws IOException {
+    boolean none =
+        table == null
+            && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null));
+    Optional<ArchivePath> regions = tables.regions();
+    if ((none && regions.isEmpty())
+        || (table != null && !tables.unread().isEmpty() && labelsFew(table, files))) {
+      tables.unread().refuseAny();
+    }
+    if (regions.isPresent()
+        && (none || (table == null && files.folderClasses().anyMatch(BoxFiles::isFormatFolder)))) {
+      throw kind.refuseRegions(regions.get());
+    } else if (none) {
+      throw withoutLabels(tables.all(), files);
+    }
+    tables.unread().note().ifPresent(doubts::add);
+    regions
+        .filter(any -> kind.mayHaveBoxes())
+        .map(file -> ImportNote.BOXES_NOT_LEARNED.sentence(file.toString()))
+        .ifPresent(doubts::add);
+    tables.ofFiles().stream().flatMap(one -> offer(one).stream()).limit(1).forEach(doubts::add);
+  }
+
+  private boolean labelsFew(LabelTable labels, FileNames files) throws IOException {
+    long[] lacking = {0};
+    zip.forEach(
+        (path, entry) ->
+            lacking[0] +=
+                kind.counts(path) && labels.place(path, layout.find(path)).className().isEmpty()
+                    ? 1
+                    : 0);
+    return Shares.isMost(lacking[0], files.files());
+  }
+
+  /** A folder whose own table has several classes may be a day or a place, and no class. */
+  private Optional<String> offer(FileListing listing) {
+    return layout
+        .find(listing.path())
+        .className()
+        .filter(any -> table == null)
+        .flatMap(any -> new LabelColumns(listing, choice).classes(/* needed= */ false))
+        .filter(column -> column.cells().size() < listing.size())
+        .map(
+            column ->
+                ImportNote.FOLDERS_NOT_TABLE.sentence(
+                    listing.path().toString(), Words.printable(column.column())));
   }
 
   /** Takes the name that a table has for a file. */
@@ -110,6 +168,7 @@ final class FilePlaces {
     long[] items = {0};
     LeftOutFiles others = new LeftOutFiles();
     LeftOutFiles archives = new LeftOutFiles();
+    LeftOutFiles documents = new LeftOutFiles();
     zip.forEach(
         (path, entry) -> {
           if (kind.counts(path)) {
@@ -119,11 +178,15 @@ final class FilePlaces {
             others.add(path);
             if (ArchiveContent.isArchive(path.file())) {
               archives.add(path);
+            } else if (EdgeImpulseLabels.isDocument(path)) {
+              documents.add(path);
             }
           }
         });
     if (items[0] == 0) {
-      throw withoutItems(others, archives);
+      throw documents.count() > 0
+          ? DatasetErrors.invalidFile(ReasonCode.SAMPLES_ARE_DOCUMENTS, documents.first())
+          : withoutItems(others, archives);
     }
     layout.interpret();
     return items[0];
@@ -182,6 +245,11 @@ final class FilePlaces {
     return names != null
         ? List.of(kind.classesFromNames().sentence())
         : deeperFolders().stream().toList();
+  }
+
+  /** Name the tables and boxes that were not used. */
+  List<String> doubts() {
+    return doubts;
   }
 
   Optional<String> deeperFolders() {

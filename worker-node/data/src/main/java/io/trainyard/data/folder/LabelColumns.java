@@ -4,9 +4,11 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.column.IdName;
+import io.trainyard.data.table.column.LabelStudioColumns;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.List;
@@ -31,12 +33,18 @@ record LabelColumns(FileListing table, LabelChoice choice) {
    * @param needed whether nothing else gives the files their labels
    */
   List<TagSurvey> find(boolean needed) {
-    List<TagSurvey> possible = table.columns();
+
     String named = choice.column();
     if (named != null) {
-      return first(possible, one -> one.column().equalsIgnoreCase(named.strip()))
+      return first(table.columns(), one -> one.column().equalsIgnoreCase(named.strip()))
           .map(List::of)
-          .orElseGet(() -> FlagColumns.named(named, possible));
+          .orElseGet(() -> FlagColumns.named(named, table.columns()));
+    }
+    List<TagSurvey> possible = candidates();
+    if (table.isOfRoboflow()
+        && !FlagColumns.among(possible).isEmpty()
+        && choice.kind() != LabelKind.NUMBER) {
+      return FlagColumns.among(possible);
     }
     if (choice.kind() == LabelKind.TAGS) {
       return possible.isEmpty() ? List.of() : TagSurvey.choose(possible);
@@ -55,6 +63,19 @@ record LabelColumns(FileListing table, LabelChoice choice) {
         .or(() -> first(possible, one -> needed && one.hasUsualName() && one.looksLikeTags()))
         .map(List::of)
         .orElse(flags);
+  }
+
+  /** Without the columns that say where an object is, or how it was labelled. */
+  private List<TagSurvey> candidates() {
+    List<String> header = table.rows().columns();
+    boolean anyName = !table.listsObjects() || choice.kind() != null;
+    return table.columns().stream()
+        .filter(one -> !LabelStudioColumns.isOwn(one.column(), header))
+        .filter(one -> !(one.column().equals("id") && LabelStudioColumns.isExport(header)))
+        .filter(one -> !BoxColumns.hasRegions(one))
+        .filter(one -> !(table.hasBoxes() && BoxColumns.isCoordinate(one.column())))
+        .filter(one -> anyName || CLASS_COLUMNS.contains(plain(one.column())))
+        .toList();
   }
 
   /** For a label that no table has. */
@@ -85,14 +106,19 @@ record LabelColumns(FileListing table, LabelChoice choice) {
   /** The column with the classes: one of the usual names, or the only one with few values. */
   Optional<TagSurvey> classes(boolean needed) {
     List<TagSurvey> few =
-        table.columns().stream()
+        candidates().stream()
             .filter(
                 one -> one.cells().size() > 1 && one.cells().size() <= ClassNumbering.MAX_CLASSES)
             .toList();
+    // Label Studio repeats what was imported with the files, such as their titles or lengths.
+    List<TagSurvey> fitting =
+        few.size() > 1 && LabelStudioColumns.isExport(table.rows().columns())
+            ? few.stream().filter(one -> !Shares.isMost(one.cells().size(), table.size())).toList()
+            : few;
     return CLASS_COLUMNS.stream()
         .flatMap(name -> first(few, one -> plain(one.column()).equals(name)).stream())
         .findFirst()
-        .or(() -> first(few, only -> few.size() == 1 && !hasGroups(only, needed)));
+        .or(() -> first(fitting, only -> fitting.size() == 1 && !hasGroups(only, needed)));
   }
 
   /** Beside files that have classes, ids are those of their patients or recordings. */

@@ -10,7 +10,6 @@ import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.tags.FlagColumns;
 import io.trainyard.data.tags.StagedTags;
 import io.trainyard.data.tags.TagCells;
@@ -22,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The classes, numbers or tags that the tables beside files list. */
@@ -33,6 +32,8 @@ final class LabelTable {
   /** Fewer files can have one label by chance. */
   private static final int FEWEST_PLACEHOLDERS = 10;
 
+  private static final int MAX_NAMED = 8;
+
   private final ListedValues<String> labels;
   private final FileListing first;
   private final LabelChoice choice;
@@ -40,6 +41,7 @@ final class LabelTable {
   private final boolean flags;
   private final boolean numbers;
   private Optional<TagLabel> tags;
+  private boolean mixedObjects;
   private Optional<String> listedTwice = Optional.empty();
 
   private LabelTable(
@@ -69,11 +71,16 @@ final class LabelTable {
       throws IOException {
     for (FileListing table : tables) {
       List<TagSurvey> columns = new LabelColumns(table, choice).find(needed);
+      if (columns.stream().anyMatch(BoxColumns::hasRegions)) {
+        throw kind.refuseRegions(table.path());
+      }
       LabelTable read = columns.isEmpty() ? null : new LabelTable(table, columns, choice, files);
       // A table of sizes, dates or keywords may lie beside files that have classes.
       if (read != null && (needed || !read.numbers)) {
         read.addAll(tables, files);
-        return Optional.of(read);
+        return read.mixedObjects
+            ? readWithoutBoxes(tables, kind, choice, files, needed)
+            : Optional.of(read);
       }
     }
     if (choice.column() != null && !tables.isEmpty()) {
@@ -82,13 +89,31 @@ final class LabelTable {
     return Optional.empty();
   }
 
+  /** A picture with objects of several classes has no class, unless another table gives it one. */
+  private static Optional<LabelTable> readWithoutBoxes(
+      List<FileListing> tables, FileKind kind, LabelChoice choice, FileNames files, boolean needed)
+      throws IOException {
+    List<FileListing> others =
+        tables.stream()
+            .filter(
+                one ->
+                    !one.hasBoxes() && (choice.column() == null || one.find(choice.column()) >= 0))
+            .toList();
+    Optional<LabelTable> read = read(others, kind, choice, files, needed);
+    if (read.isEmpty() && (needed || files.folderClasses().findAny().isEmpty())) {
+      throw kind.refuseRegions(
+          tables.stream().filter(FileListing::hasBoxes).findFirst().orElseThrow().path());
+    }
+    return read;
+  }
+
   private TagSurvey column() {
     return columns.get(0);
   }
 
   private void addAll(List<FileListing> tables, FileNames files) throws IOException {
     for (FileListing table : tables) {
-      if (table == first || (table.find(column().column()) >= 0 && !hasPlaceholders(table))) {
+      if (table == first || (hasLabels(table) && !hasPlaceholders(table))) {
         add(table);
       }
     }
@@ -107,6 +132,17 @@ final class LabelTable {
     }
   }
 
+  /** A split need not have a column for a class that it lacks. */
+  private boolean hasLabels(FileListing table) {
+    return table.columns().stream()
+        .anyMatch(
+            one ->
+                !BoxColumns.hasRegions(one)
+                    && (flags
+                        ? hasColumn(one.column())
+                        : one.column().equalsIgnoreCase(column().column())));
+  }
+
   /** The table of a test may have the columns of the labels, but empty or with one value. */
   private boolean hasPlaceholders(FileListing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
@@ -119,7 +155,13 @@ final class LabelTable {
                 some.add(reader.apply(row));
               }
             });
-    return some.size() < 2 && (some.contains("") || table.size() >= FEWEST_PLACEHOLDERS);
+    // On one day, a camera may have seen only deer.
+    boolean ofFolder = table.reach().isLocal() || table.path().file().equals(first.path().file());
+    boolean real =
+        table.isOfRoboflow()
+            || EdgeImpulseLabels.isIndex(table.path())
+            || (ofFolder && !table.split().equals(Optional.of(Split.TEST)));
+    return some.size() < 2 && (some.contains("") || (!real && table.size() >= FEWEST_PLACEHOLDERS));
   }
 
   private void add(FileListing table) throws IOException {
@@ -135,8 +177,10 @@ final class LabelTable {
                   tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
               if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
                 own.put(table.nameIn(row), label.intern());
-                if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(label)) {
-                  listedTwice = Optional.of(Words.printable(table.written(row)));
+                if (!earlier.isEmpty() && !earlier.equals(label)) {
+                  listedTwice =
+                      listedTwice.or(() -> Optional.of(Words.printable(table.written(row))));
+                  mixedObjects |= table.hasBoxes() && tags.isEmpty();
                 }
               }
             });
@@ -157,12 +201,12 @@ final class LabelTable {
     }
     String name = table.rows().columns().get(at);
     // A test table may have the column without any number.
-    CellParser parser =
+    ToDoubleFunction<String> parser =
         table.rows().numberColumns().contains(name) || table == first
-            ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow()
-            : cell -> Double.NaN;
+            ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow()::parse
+            : table.rows().numbers(at);
     return row -> {
-      double number = parser.parse(row.get(at).strip());
+      double number = parser == null ? Double.NaN : parser.applyAsDouble(row.get(at).strip());
       return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";
     };
   }
@@ -175,9 +219,7 @@ final class LabelTable {
   List<String> notes() {
     String name = Words.some(columns.stream().map(TagSurvey::column).toList(), 3);
     String tables =
-        labels.tables().stream()
-            .map(one -> one.path().toString())
-            .collect(Collectors.joining(", "));
+        Words.some(labels.tables().stream().map(one -> one.path().toString()).toList(), MAX_NAMED);
     if (tags.isPresent() || numbers) {
       return List.of(
           (numbers ? ImportNote.NUMBERS_FROM_TABLE : ImportNote.TAGS_FROM_TABLE)

@@ -3,21 +3,25 @@ package io.trainyard.data.folder;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.item.Split;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** What tables say about each file that they list, such as its label or its group. */
 final class ListedValues<T> {
-  /** From so many namesakes on, each split counts its files anew. */
-  private static final int NUMBERED_ANEW = 3;
+  private static final int CACHED_FOLDERS = 1000;
 
   private final Map<FileListing, Map<String, T>> byTable = new LinkedHashMap<>();
   private final FileNames files;
+  private final Map<List<String>, List<Near>> byFolder = new HashMap<>();
+
+  private record Near(FileListing table, int nearness) {}
 
   /** A value, and the table that has it. */
   record Found<T>(FileListing table, T value) {}
@@ -26,7 +30,7 @@ final class ListedValues<T> {
     this.files = files;
   }
 
-  /** By the name of a file; the caller fills it. */
+  /** By the name of a file; the caller fills it before the first {@link #find}. */
   Map<String, T> of(FileListing table) {
     return byTable.computeIfAbsent(table, first -> new HashMap<>());
   }
@@ -39,24 +43,42 @@ final class ListedValues<T> {
     return byTable.values().stream().flatMap(values -> values.values().stream());
   }
 
-  /** The first table that lists the file decides. */
+  /** The nearest table that lists the file decides, and of several the first. */
   Optional<Found<T>> find(ArchivePath file, Split split) {
+    if (byFolder.size() > CACHED_FOLDERS) {
+      byFolder.clear();
+    }
+    Map<NameForm, List<String>> names = new EnumMap<>(NameForm.class);
+    for (Near near : byFolder.computeIfAbsent(file.folders(), this::nearestFirst)) {
+      FileListing table = near.table();
+      for (String name : names.computeIfAbsent(table.form(), form -> table.namesOf(file))) {
+        T value = of(table).get(name);
+        if (value != null
+            && table.reach().means(name, near.nearness())
+            && (files.namesakes() == 0 || means(table, name, split))) {
+          return Optional.of(new Found<>(table, value));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Near> nearestFirst(List<String> folders) {
     return tables().stream()
-        .flatMap(
-            table ->
-                table.namesOf(file).stream()
-                    .filter(name -> files.namesakes() == 0 || means(table, name, split))
-                    .map(of(table)::get)
-                    .filter(Objects::nonNull)
-                    .map(value -> new Found<>(table, value)))
-        .findFirst();
+        .map(table -> new Near(table, table.reach().nearness(folders)))
+        .filter(near -> near.table().reach().reaches(near.nearness()))
+        .sorted(Comparator.comparing(Near::nearness).reversed())
+        .toList();
   }
 
   /** Of namesakes, a table means those of its own split, unless a path names another one. */
   private boolean means(FileListing table, String name, Split split) {
+    boolean inSplit =
+        table.path().folders().stream().map(SplitName::of).anyMatch(Optional.of(split)::equals);
     return SplitName.of(name.substring(0, name.lastIndexOf('/') + 1))
             .or(table::split)
-            .orElse(files.namesakes() < NUMBERED_ANEW ? split : Split.TRAINING)
+            .orElse(
+                FileNames.areNumberedAnew(files.namesakes()) && !inSplit ? Split.TRAINING : split)
         == split;
   }
 }

@@ -148,7 +148,9 @@ public final class NewFiles {
     try (FileListings tables = FileListings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
       // Saved answers list the files, too.
       List<FileListing> all =
-          tables.ofFiles().stream().filter(one -> one.find("prediction") < 0).toList();
+          tables.ofFiles().stream()
+              .filter(one -> one.find("prediction") < 0 && !EdgeImpulseLabels.isIndex(one.path()))
+              .toList();
       Optional<FileListing> chosen =
           all.stream()
               .min(Comparator.comparing(one -> !one.split().equals(Optional.of(Split.TEST))));
@@ -207,11 +209,12 @@ public final class NewFiles {
   private Map<String, ArchivePath> named(FileListing table) {
     Map<String, ArchivePath> named = new HashMap<>();
     for (ArchivePath file : files.keySet()) {
+      int nearness = table.reach().nearness(file.folders());
       boolean ofSplit =
           table.split().isPresent()
               && file.folders().stream().map(SplitName::of).anyMatch(table.split()::equals);
-      table
-          .namesOf(file)
+      table.namesOf(file).stream()
+          .filter(name -> table.reach().means(name, nearness))
           .forEach(name -> named.merge(name, file, (first, later) -> ofSplit ? later : first));
     }
     return named;

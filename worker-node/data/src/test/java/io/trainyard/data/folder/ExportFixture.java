@@ -67,6 +67,18 @@ abstract class ExportFixture {
     files.put(name, text.getBytes(UTF_8));
   }
 
+  /** Single quotes stand for double ones. */
+  void text(String name, String content) {
+    files.put(name, content.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  /** As in "deer 10, fox 8", over all splits. */
+  static String counts(ParsedDataset dataset) {
+    return dataset.balance().counts().stream()
+        .map(one -> one.name() + " " + one.items())
+        .collect(Collectors.joining(", "));
+  }
+
   DatasetFile archive() throws IOException {
     Path zip = Files.createTempFile(folder, "export", ".zip");
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {

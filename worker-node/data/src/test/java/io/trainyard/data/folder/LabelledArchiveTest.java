@@ -57,7 +57,7 @@ class LabelledArchiveTest {
   void refusalsNameTheKind() {
     assertThatThrownBy(() -> read(LabelChoice.DETECTED, "", "a.jpg"))
         .hasMessageContaining("has no films");
-    assertThatThrownBy(() -> read(LabelChoice.DETECTED, "", "a.avi"))
+    assertThatThrownBy(() -> read(LabelChoice.DETECTED, "file\na.avi\n", "a.avi"))
         .hasMessageStartingWith(CodedReason.of(FILMS.withoutClasses(), "films.zip").sentence());
   }
 

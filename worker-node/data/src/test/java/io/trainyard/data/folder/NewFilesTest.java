@@ -62,6 +62,18 @@ class NewFilesTest extends ExportFixture implements ItemSink {
   }
 
   @Test
+  void aRowGetsTheAnswerForTheFileOfItsOwnFolder() throws IOException {
+    predict(
+        ".png",
+        () -> {
+          files.put("later/n0.png", files.get("new/n1.png"));
+          table("later/list.csv", "id,site", 1, i -> "n0,a");
+        });
+
+    assertThat(rows).contains("n0,a,later/n0.png");
+  }
+
+  @Test
   void savedAnswersAndOtherTablesListNoFiles() {
     Runnable tables =
         () -> {

@@ -3,6 +3,7 @@ package io.trainyard.data.recording.folder;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.sound.SoundNames;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
@@ -12,10 +13,14 @@ import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.file.PartPath;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +33,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import org.apache.commons.io.function.IOBiConsumer;
 
 /**
@@ -42,12 +48,15 @@ public final class TableArchive implements Closeable {
 
   private static final Pattern PAIR = Pattern.compile("(.+)_(TRAIN|TEST)\\.\\w+");
   private static final int MIN_FILES = 4;
+  private static final int START_BYTES = 4096;
+  private static final Pattern SEPARATORS = Pattern.compile("[,;\"\\t\\r\\n]+");
 
   private final UntrustedZipFile zip;
   private final FolderLayout layout;
   private final List<Entry> tables = new ArrayList<>();
   private final LeftOutFiles others = new LeftOutFiles();
   private boolean pictures;
+  private int clips;
 
   private record Entry(ArchivePath path, ZipEntry entry) {
     int format() {
@@ -101,6 +110,7 @@ public final class TableArchive implements Closeable {
             tables.add(new Entry(path, entry));
           } else {
             others.add(path);
+            clips += SoundNames.matches(path.file()) ? 1 : 0;
           }
         });
     tables.sort(Comparator.comparing(table -> table.path().whole()));
@@ -108,7 +118,7 @@ public final class TableArchive implements Closeable {
   }
 
   /** Whether the names of the files show that they are recordings, and no texts or pictures. */
-  public boolean looksLikeRecordings() {
+  public boolean looksLikeRecordings() throws IOException {
     if (tables.stream().anyMatch(table -> table.format() == 0 || !table.pair().isEmpty())) {
       return !pictures || tables.stream().anyMatch(table -> table.format() == 0);
     }
@@ -117,7 +127,22 @@ public final class TableArchive implements Closeable {
     return !pictures
         && paths.size() >= MIN_FILES
         && Shares.isMost(paths.size(), tables.size())
-        && paths.stream().map(ArchivePath::folders).distinct().count() > 1;
+        && paths.stream().map(ArchivePath::folders).distinct().count() > 1
+        && !listsClips();
+  }
+
+  /** Each folder of clips may have a table with their labels and measurements. */
+  private boolean listsClips() throws IOException {
+    if (clips <= tables.size()) {
+      return false;
+    }
+    Entry first = tables.stream().min(Comparator.comparingInt(Entry::format)).orElseThrow();
+    try (InputStream in = zip.open(first.entry())) {
+      String start = new String(in.readNBytes(START_BYTES), StandardCharsets.UTF_8);
+      return SEPARATORS.splitAsStream(start).filter(SoundNames::matches).distinct().count() > 1;
+    } catch (ZipException | EOFException e) {
+      throw DatasetErrors.damagedFile(zip.file().name(), e);
+    }
   }
 
   /** Chooses the tables to read. Must be called once, before they are visited. */

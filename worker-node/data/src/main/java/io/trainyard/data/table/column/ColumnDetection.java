@@ -2,6 +2,7 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TextColumn;
@@ -239,7 +240,9 @@ public final class ColumnDetection {
         columns.stream()
             .map(
                 column ->
-                    askedUses.containsKey(column.index()) || isNamedId(column)
+                    askedUses.containsKey(column.index())
+                            || isNamedId(column)
+                            || LabelStudioColumns.isOwn(column.name(), layout.names())
                         ? column
                         : column.restored())
             .toList();
@@ -324,6 +327,9 @@ public final class ColumnDetection {
     }
     if (asked != null) {
       return asked == ColumnUse.LEFT_OUT ? column.leftOut(null) : column;
+    }
+    if (LabelStudioColumns.isOwn(column.name(), layout.names())) {
+      return column.leftOut(ImportNote.COLUMN_OF_LABELLING.sentence());
     }
     TableColumn judged = judgeValues(column);
     return TextDetection.isText(column, judged.isInput()) ? column.asText() : judged;

@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ImportCellReader;
@@ -41,12 +40,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableRows implements Closeable {
   private final ProfiledTable table;
-  private final DataRows rows;
   private final Row row = new Row();
 
-  private TableRows(ProfiledTable table, DataRows rows) {
+  /**
+   * Opened by the first {@link #next}, so that a table in each of many folders keeps no file open.
+   */
+  private @Nullable DataRows rows;
+
+  private TableRows(ProfiledTable table) {
     this.table = table;
-    this.rows = rows;
   }
 
   /**
@@ -59,10 +61,12 @@ public final class TableRows implements Closeable {
   public static TableRows openWith(DatasetFile file, Path folder, @Nullable String column)
       throws IOException {
     List<String> names = column == null ? List.of() : List.of(column);
+    // Roboflow's header can have only numbers after its first cell, such as the values of coins.
+    LayoutDetection.HeaderRule header = (first, detected) -> detected || first.contains("filename");
     return open(
         file,
         folder,
-        text -> LayoutDetection.detect(text, null, (first, detected) -> detected, names),
+        text -> LayoutDetection.detect(text, null, header, names),
         SkippedRows.TOTALS);
   }
 
@@ -76,8 +80,7 @@ public final class TableRows implements Closeable {
   private static TableRows open(
       DatasetFile file, Path folder, IOFunction<TableText, TableLayout> source, SkippedRows skipped)
       throws IOException {
-    ProfiledTable table = ProfiledTable.openForPrediction(file, folder, source, skipped);
-    return CloseOnFailure.get(table, () -> new TableRows(table, table.rows().open()));
+    return new TableRows(ProfiledTable.openForPrediction(file, folder, source, skipped));
   }
 
   /** The names of the columns; without a header their numbers, counted from 1. */
@@ -132,7 +135,7 @@ public final class TableRows implements Closeable {
   }
 
   /** Reads a column as the import reads a label that is a number; null if it has no numbers. */
-  @Nullable ToDoubleFunction<String> numbers(int index) {
+  public @Nullable ToDoubleFunction<String> numbers(int index) {
     TableColumn column = new ListingColumns(table.layout(), table.profiles()).column(index);
     return column.use() == ColumnUse.NUMBER
         ? numberParser(column.asNumberLabel()).orElseThrow()::parse
@@ -160,6 +163,9 @@ public final class TableRows implements Closeable {
 
   /** Returns the next row as texts by column name, or empty after the last one. */
   public Optional<Map<String, String>> next() throws IOException {
+    if (rows == null) {
+      rows = table.rows().open();
+    }
     if (!rows.read(row)) {
       return Optional.empty();
     }

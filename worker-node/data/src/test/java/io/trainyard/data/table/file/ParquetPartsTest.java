@@ -131,7 +131,7 @@ class ParquetPartsTest {
   void tellsPartsFromRecordingsAndPictures(String paths, String kind) throws IOException {
     DatasetFile zip = zipOf(paths);
     Optional<TableArchive> archive = TableArchive.open(zip, List.of(), false);
-    boolean recordings = archive.filter(TableArchive::looksLikeRecordings).isPresent();
+    boolean recordings = archive.isPresent() && archive.get().looksLikeRecordings();
     if (archive.isPresent()) {
       archive.get().close();
     }

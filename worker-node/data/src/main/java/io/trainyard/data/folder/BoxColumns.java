@@ -1,0 +1,86 @@
+package io.trainyard.data.folder;
+
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.tags.TagSurvey;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.math.NumberUtils;
+
+/** Recognises the boxes of object detection in a table. Not thread-safe. */
+final class BoxColumns {
+  private static final List<Set<String>> CORNERS =
+      Stream.of(
+              "xmin ymin xmax ymax",
+              "minx miny maxx maxy",
+              "x1 y1 x2 y2",
+              "x0 y0 x1 y1",
+              "x y w h",
+              "xmin ymin w h",
+              "xcenter ycenter w h",
+              "centerx centery w h",
+              "cx cy w h",
+              "left top w h",
+              "left top right bottom",
+              "bbox",
+              "bboxes",
+              "boundingbox",
+              "regionshapeattributes")
+          .map(names -> Set.of(names.split(" ")))
+          .toList();
+
+  /** Label Studio writes boxes, outlines, masks and stretches of time as a list of objects. */
+  private static final Pattern REGIONS =
+      Pattern.compile("\\[\\s*\\{[^{}]*[\"'](x|xmin|points|rle|start)[\"']\\s*:");
+
+  /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
+  private static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
+
+  private final boolean named;
+  private final boolean unnamed;
+  private long rows;
+  private long rectangles;
+
+  BoxColumns(List<String> header) {
+    Set<String> names = header.stream().map(BoxColumns::plain).collect(Collectors.toSet());
+    this.named = CORNERS.stream().anyMatch(names::containsAll);
+    this.unnamed = header.equals(UNNAMED);
+  }
+
+  void add(List<String> row) {
+    if (unnamed && !row.get(1).isBlank()) {
+      rows++;
+      rectangles += isBelow(row.get(1), row.get(3)) && isBelow(row.get(2), row.get(4)) ? 1 : 0;
+    }
+  }
+
+  boolean arePresent() {
+    return named || (rows > 0 && Shares.isNearlyAll(rectangles, rows));
+  }
+
+  static boolean isCoordinate(String column) {
+    String name = plain(column);
+    return CORNERS.stream().anyMatch(names -> names.contains(name))
+        || UNNAMED.subList(1, 5).contains(name);
+  }
+
+  static boolean hasRegions(TagSurvey column) {
+    return column.cells().stream().anyMatch(cell -> REGIONS.matcher(cell).lookingAt());
+  }
+
+  private static boolean isBelow(String low, String high) {
+    return NumberUtils.toDouble(low, Double.NaN) < NumberUtils.toDouble(high, Double.NaN);
+  }
+
+  private static String plain(String column) {
+    return column
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z\\d]", "")
+        .replaceFirst("^(b?box|roi)(?!(es)?$)", "")
+        .replace("width", "w")
+        .replace("height", "h");
+  }
+}
