@@ -53,7 +53,7 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
     return succeed(clone).lastJson().required("runId").asText();
   }
 
-  private String train(ModelToRecord model, Random random) throws IOException {
+  String train(ModelToRecord model, Random random) throws IOException {
     String name = name(model);
     Path data = model.writeData(Files.createDirectory(scratch.resolve(name)), random);
     List<String> train = new ArrayList<>(List.of("train"));
@@ -71,7 +71,7 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
     return run;
   }
 
-  private List<RecordedAnswer> answers(String run, String contentType, String newItems) {
+  List<RecordedAnswer> answers(String run, String contentType, String newItems) {
     RecordedAnswer view =
         RecordedAnswer.get(cluster, "/api/v1/runs/" + run)
             .only("name", "state", "model", "datasetId", "hyperparameters", "result");

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -34,6 +38,15 @@ record RecordedAnswer(
 
   /** Other processors round differently. */
   private static final double TOLERANCE = 1e-4;
+
+  /** Reads a file with one on each line. */
+  static List<RecordedAnswer> readAll(Path file) throws IOException {
+    List<RecordedAnswer> answers = new ArrayList<>();
+    for (String line : Files.readAllLines(file)) {
+      answers.add(Json.read(line.getBytes(StandardCharsets.UTF_8), RecordedAnswer.class));
+    }
+    return answers;
+  }
 
   static RecordedAnswer get(TestCluster cluster, String path) {
     return ask(cluster, path, null, null);

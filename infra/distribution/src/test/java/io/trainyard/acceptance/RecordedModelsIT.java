@@ -3,12 +3,9 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.trainyard.contract.codec.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -53,17 +50,11 @@ class RecordedModelsIT {
   @MethodSource("versionsInEachMode")
   void givesTheRecordedAnswersEstimatesAndDatasets(String version, Mode mode) throws IOException {
     importRuns(mode.shared(), version);
-    List<String> lines =
-        Files.readAllLines(RECORDED.resolve(version).resolve(ModelRecorder.ANSWERS));
 
-    List<String> differences = new ArrayList<>();
-    for (String line : lines) {
-      byte[] json = line.getBytes(StandardCharsets.UTF_8);
-      differences.addAll(Json.read(json, RecordedAnswer.class).differences(mode.shared()));
-    }
-
-    assertThat(lines).isNotEmpty();
-    assertThat(differences).isEmpty();
+    assertThat(RecordedAnswer.readAll(RECORDED.resolve(version).resolve(ModelRecorder.ANSWERS)))
+        .isNotEmpty()
+        .flatMap(answer -> answer.differences(mode.shared()))
+        .isEmpty();
   }
 
   /** This reads all items, the groups and the networks. */

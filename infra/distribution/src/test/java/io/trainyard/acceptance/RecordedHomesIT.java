@@ -1,0 +1,79 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * An upgrade: this version starts on the files that a released one has written. {@code
+ * -Drecorded.write=VERSION} records those of this version.
+ */
+@Tag("long")
+@OwnCluster
+class RecordedHomesIT {
+  private static final Map<String, String> SETTINGS = Map.of("TRAINYARD_PORTS", "any");
+  private static final String LABEL = "live";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @MethodSource("io.trainyard.acceptance.RecordedHome#all")
+  void givesTheRecordedAnswersAndTrainsOn(RecordedHome recorded) throws IOException {
+    try (TestCluster cluster = TestCluster.stopped(folder, SETTINGS)) {
+      recorded.unpackInto(cluster.home());
+
+      cluster.succeed("start");
+
+      assertThat(cluster.status().isEmbedded()).isEqualTo(recorded.mode() == Mode.EMBEDDED);
+      assertThat(recorded.answers())
+          .isNotEmpty()
+          .flatMap(answer -> answer.differences(cluster))
+          .isEmpty();
+      cluster.succeed("audit");
+      String run = cluster.getJson("/api/v1/models/" + LABEL).required("runId").asText();
+      cluster.succeed("continue", run, "--epochs", "1");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(Mode.TESTED)
+  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9][0-9a-z.-]+")
+  void write(Mode mode) throws IOException {
+    String version = System.getProperty("recorded.write");
+    try (TestCluster cluster =
+        mode == Mode.EMBEDDED
+            ? TestCluster.embedded(SETTINGS)
+            : TestCluster.start(SETTINGS, "--workers", "1")) {
+      List<RecordedAnswer> answers = fill(cluster, new ModelRecorder(cluster, version, folder));
+      Path data = cluster.dataFolder();
+      cluster.succeed("down");
+      new RecordedHome(version, mode).write(data, answers);
+    }
+  }
+
+  /** One model is enough, because {@link RecordedModelsIT} has the other kinds. */
+  private static List<RecordedAnswer> fill(TestCluster cluster, ModelRecorder recorder)
+      throws IOException {
+    ModelToRecord model = ModelToRecord.CLASSES;
+    Random random = new Random(1);
+    String run = recorder.train(model, random);
+    cluster.succeed("model", "label", run, LABEL);
+    cluster.succeed("token", "create", "shop", "--label", LABEL);
+    List<RecordedAnswer> answers =
+        new ArrayList<>(recorder.answers(run, model.contentType(), model.newItems(random)));
+    for (String path : List.of("tokens", "runs/" + run + "/metrics", "runs/" + run + "/logs")) {
+      answers.add(RecordedAnswer.get(cluster, "/api/v1/" + path));
+    }
+    return answers;
+  }
+}
