@@ -554,6 +554,22 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <!-- fill-image breaks the seal of jpackage, and macOS calls such an app damaged. Nothing may change the app after this. -->
+                <id>sign</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>/usr/bin/codesign</executable>
+                  <arguments>
+                    <argument>--force</argument>
+                    <argument>--sign</argument><argument>-</argument>
+                    <argument>${image.root}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>dmg</id>
                 <phase>prepare-package</phase>
                 <goals>

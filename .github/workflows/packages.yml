@@ -49,7 +49,7 @@ jobs:
           Start-Process "$installed\Uninstall Trainyard.exe" /S -Wait
           if (Test-Path $installed) { throw "The removal left files." }
           if (-not (Test-Path "$HOME\.trainyard\token")) { throw "The removal deleted the user's data." }
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: windows
           path: installer/target/packages
@@ -95,13 +95,17 @@ jobs:
           ditto "$RUNNER_TEMP/disk/Trainyard.app" /Applications/Trainyard.app
           # The embedded mode must not need it.
           brew uninstall valkey
+      - name: Verify the signature
+        run: codesign --verify --deep --strict --verbose=2 /Applications/Trainyard.app
       - name: Train and predict
         working-directory: ${{ runner.temp }}
         run: |
           command=/Applications/Trainyard.app/Contents/app/bin/trainyard
           python3 "$GITHUB_WORKSPACE/installer/try-program.py" $command
           $command down
-      - uses: actions/upload-artifact@v4
+      - name: Verify that Trainyard has written nothing into its app
+        run: codesign --verify --deep --strict --verbose=2 /Applications/Trainyard.app
+      - uses: actions/upload-artifact@v7
         with:
           name: mac
           path: installer/target/packages
