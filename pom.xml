@@ -51,6 +51,7 @@
       What Trainyard is made of; docs/contribute/architecture.md lists the coordinates. Newer versions exist of:
       - JavaFX, AtlantaFX, Error Prone, google-java-format: they need a newer JDK than 17;
       - JavaCPP, OpenBLAS: these are the ones that DL4J was built against;
+      - DJL's tokenizers: they lack the library for Macs with Intel processors;
       - Kafka 4.4, zstd-jni 1.6, SmallRye Config 4, PCollections 5: they bring nothing that we need.
     -->
     <openjfx.version>21.0.12</openjfx.version>
@@ -73,7 +74,7 @@
     <micrometer.version>1.18.0</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
-    <log4j.version>2.25.4</log4j.version>
+    <log4j.version>2.25.5</log4j.version>
     <!-- The one that DJL's tokenizers bring. -->
     <jna.version>5.14.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
@@ -109,6 +110,8 @@
     <onnxruntime.version>1.23.2</onnxruntime.version>
     <!-- Later versions have no native library for Macs with Intel processors. -->
     <tokenizers.version>0.29.0</tokenizers.version>
+    <!-- Newer than the tokenizers, which it only helps to load: it fixes CVE-2025-0851. -->
+    <djl-api.version>0.31.1</djl-api.version>
     <xgboost.version>3.4.0</xgboost.version>
 
     <errorprone.version>2.42.0</errorprone.version>

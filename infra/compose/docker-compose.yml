@@ -476,8 +476,9 @@ services:
 
   grafana:
     <<: *service
-    image: grafana/grafana:13.1.2
-    mem_limit: 512m
+    # 13.1.2 leaks memory while dashboards refresh.
+    image: grafana/grafana:13.1.5
+    mem_limit: 1g
     networks: [inside, default]
     labels: {trainyard.address: "127.0.0.1:${GRAFANA_PORT:-3000}"}
     environment:

@@ -456,6 +456,11 @@
         <artifactId>tokenizers</artifactId>
         <version>${tokenizers.version}</version>
       </dependency>
+      <dependency>
+        <groupId>ai.djl</groupId>
+        <artifactId>api</artifactId>
+        <version>${djl-api.version}</version>
+      </dependency>
       <!-- Its Scala classes, for which it needs a compiler, are not used. -->
       <dependency>
         <groupId>ml.dmlc</groupId>

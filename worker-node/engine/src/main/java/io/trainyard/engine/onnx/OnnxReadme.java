@@ -24,6 +24,9 @@ final class OnnxReadme {
 
   private static final String TOKENIZERS = "ai.djl.huggingface:tokenizers:0.29.0";
 
+  /** The version that the tokenizers would bring has CVE-2025-0851. */
+  private static final String DJL_API = "ai.djl:api:0.31.1";
+
   private static final Map<String, String> TYPE_NAMES =
       Map.of("string", "text", "float", "float32", "double", "float64");
 
@@ -50,6 +53,7 @@ final class OnnxReadme {
         Templates.beside(OnnxReadme.class)
             .with("onnxRuntime", ONNX_RUNTIME)
             .with("tokenizers", TOKENIZERS)
+            .with("djlApi", DJL_API)
             .with("tokens", encoder.filter(used -> used.input() == Encoder.Input.TEXTS).isPresent())
             .withOptional("encoder", encoder.map(OnnxReadme::credit).orElse(null))
             .with("oldestRuntime", "1.16")
