@@ -30,8 +30,13 @@ final class RangeRequests {
     long deadline = System.nanoTime() + timeout.toNanos();
     URI current = address;
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      busy.requireReady(current);
-      Response response = connections.send(current, position, token, until(deadline));
+      Response response;
+      try {
+        busy.requireReady(current);
+        response = connections.send(current, position, token, until(deadline));
+      } catch (DownloadException e) {
+        throw withHost(e, address, current);
+      }
       int status = response.status();
       if (status == 200 || status == 206) {
         return response;
@@ -45,11 +50,19 @@ final class RangeRequests {
         return get(address, position, Optional.empty(), until(deadline));
       }
       if (!REDIRECTS.contains(status)) {
-        throw refused(current, response);
+        throw withHost(refused(current, response), address, current);
       }
       current = redirected(current, response);
     }
     throw new DownloadException(Kind.FINAL, "it redirects more than " + MAX_REDIRECTS + " times");
+  }
+
+  /** A firewall may allow the host that was asked, but not the one that has the file. */
+  private static DownloadException withHost(DownloadException failure, URI asked, URI failed) {
+    return failed.getHost().equalsIgnoreCase(asked.getHost())
+        ? failure
+        : failure.withMessage(
+            "after a redirect to " + failed.getHost() + ", " + failure.getMessage());
   }
 
   static Duration until(long deadline) {

@@ -14,8 +14,8 @@ import java.util.Map;
 /** huggingface.co, or the mirror that HF_ENDPOINT names. Blocking; thread-safe. */
 public final class Hub {
   private static final String ADVICE =
-      "check the network and HTTPS_PROXY, or take the files from a folder with `trainyard encoder"
-          + " fetch --from`";
+      "check the network and HTTPS_PROXY (a firewall must allow huggingface.co and *.hf.co, or your"
+          + " mirror), or take the files from a folder with `trainyard encoder fetch --from`";
 
   private static final String BUSY_ADVICE =
       "try again later, or restart the cluster with an access token in HF_TOKEN";

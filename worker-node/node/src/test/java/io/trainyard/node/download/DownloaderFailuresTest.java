@@ -31,6 +31,28 @@ class DownloaderFailuresTest extends DownloaderFixture {
   }
 
   @Test
+  void namesTheHostThatRefusesAfterARedirect() {
+    redirectToOtherHost();
+    other.answers(exchange -> exchange.status(403));
+
+    assertFails("after a redirect to localhost, it answered 403");
+  }
+
+  @Test
+  void namesTheHostThatEndsTheConnectionAfterARedirect() {
+    redirectToOtherHost();
+    other.answers(exchange -> {});
+
+    assertThatThrownBy(() -> downloader().probe(download().from()))
+        .hasMessage("after a redirect to localhost, it ends the connection without an answer");
+  }
+
+  private void redirectToOtherHost() {
+    String host = other.hostAndPort().replace("127.0.0.1", "localhost");
+    server.answers(exchange -> exchange.status(302, "Location: http://" + host + "/f?key=secret"));
+  }
+
+  @Test
   void reportsAWrongChecksum() {
     server.answers(exchange -> exchange.send(new byte[3000]));
 
