@@ -59,7 +59,7 @@ exit /b 1
 
 :failed
 popd
-echo The build failed. In a company's network, see docs\install.md. 1>&2
+echo The build failed. In a company's network, see docs\operate\install.md. 1>&2
 exit /b 1
 
 :search

@@ -1,7 +1,7 @@
 """The public tables that tables.py measures on, from the R packages that Rdatasets collects.
 
-Defaults may be chosen on DEVELOPMENT. UNSEEN was picked by the descriptions alone and is only for
-reporting: a table stays there once it is measured, also if its result leads to a new rule.
+Defaults may be chosen on DEVELOPMENT. REPORTED was picked by the descriptions alone. A table there
+that shapes a default stays in the mean, and is measured again and marked as development data.
 Only ids and columns that restate the label or follow from it are dropped.
 `rdatasets.descr(package, name)` describes a table and cites its source in full.
 """
@@ -84,7 +84,7 @@ DEVELOPMENT = [
 ]
 
 # The first ten are untidy: they have gaps, dates, codes or categories with many values.
-UNSEEN = [
+REPORTED = [
     # FLACSO/Chile's survey before the plebiscite of 1988.
     Table("carData", "Chile", "vote"),
     # Bob Black's hawks at Lake MacBride, Cornell College.
@@ -119,7 +119,7 @@ UNSEEN = [
         ("model_type_index", "city_mpg", "hwy_mpg", "guzzler"),
         dates=("release_date",),
     ),
-    # European Social Survey, round 9.
+    # European Social Survey, round 9. Development data: it has shaped which labels are numbers.
     Table(
         "stevedata",
         "ESS9GB",
@@ -154,8 +154,8 @@ UNSEEN = [
 ]
 
 GENERATED = Table("", "generated", "label")
-GROUPS = {"development": DEVELOPMENT, "unseen": UNSEEN}
-TABLES = {table.name: table for table in [*DEVELOPMENT, *UNSEEN, GENERATED]}
+GROUPS = {"development": DEVELOPMENT, "reported": REPORTED}
+TABLES = {table.name: table for table in [*DEVELOPMENT, *REPORTED, GENERATED]}
 
 
 def splits(table: Table, count: int | None = None, given: int | None = None) -> list[Split]:

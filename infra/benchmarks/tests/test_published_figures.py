@@ -16,16 +16,16 @@ MEASURED = (
 
 def published() -> dict[str, list[float]]:
     """The scores of Trainyard, CatBoost, LightGBM and the linear model, by table."""
-    plain = SECTION.replace("\N{MINUS SIGN}", "-")
+    plain = SECTION.replace("\N{MINUS SIGN}", "-").replace(" (development)", "")
     rows = re.findall(r"^\| (\S+) \| [\d,]* \|((?: -?\d\.\d+ \|){4})", plain, re.MULTILINE)
     return {name: [float(cell) for cell in cells.split("|")[:-1]] for name, cells in rows}
 
 
-def test_no_measured_table_leaves_the_unseen_group() -> None:
-    unseen = {table.name for table in public_tables.UNSEEN}
+def test_no_measured_table_leaves_the_reported_group() -> None:
+    reported = {table.name for table in public_tables.REPORTED}
 
-    assert unseen >= set(MEASURED.split())
-    assert set(published()) == unseen | {"**mean**"}
+    assert reported >= set(MEASURED.split())
+    assert set(published()) == reported | {"**mean**"}
 
 
 def test_the_published_means_and_the_lead_follow_from_all_rows() -> None:

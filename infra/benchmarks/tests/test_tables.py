@@ -77,14 +77,14 @@ def test_the_estimate_of_a_number_is_its_mean_error() -> None:
     assert (figures["in_range"], figures["estimate_held"]) == (0.5, 1)
 
 
-def test_development_leaves_out_the_unseen_third() -> None:
+def test_development_leaves_out_the_reported_third() -> None:
     chosen = tables.chosen(tables.parse(["--group", "development"]))
     assert chosen == {"development": public_tables.DEVELOPMENT}
-    assert not {t.name for t in chosen["development"]} & {t.name for t in public_tables.UNSEEN}
-    assert 2 * len(public_tables.UNSEEN) >= len(public_tables.DEVELOPMENT)
+    assert not {t.name for t in chosen["development"]} & {t.name for t in public_tables.REPORTED}
+    assert 2 * len(public_tables.REPORTED) >= len(public_tables.DEVELOPMENT)
 
 
-@pytest.mark.parametrize("table", [*public_tables.DEVELOPMENT, *public_tables.UNSEEN])
+@pytest.mark.parametrize("table", [*public_tables.DEVELOPMENT, *public_tables.REPORTED])
 def test_the_named_columns_exist(table: Table) -> None:
     rows = public_tables.load(table)
     assert rows.columns[-1] == table.label
