@@ -271,8 +271,9 @@ class ReleasedClientIT {
     assertThat(more.at("/labels/items")).hasSize(more.at("/labels/total").asInt());
     assertThat(more.at("/labels/items").findValuesAsText("answer")).contains("flat", "upright");
     assertThat(more.at("/versions/datasets/0/allowedChanges/additions").asBoolean()).isTrue();
-    assertThat(more.at("/forecast/totals/0/from").asText()).isEqualTo("2025-02-01");
-    assertThat(more.at("/forecast/totals/0/number/high").asDouble()).isPositive();
+    assertThat(more.at("/forecast/predictions").findValuesAsText("item"))
+        .containsExactly("2025-02-01 2025-02-14");
+    assertThat(more.at("/forecast/predictions/0/number/value").asDouble()).isBetween(2200., 3000.);
   }
 
   private static void assertAssessed(JsonNode assessments) {
