@@ -33,7 +33,7 @@ public record AuditText(AuditReport report) {
               + ". The cluster makes the copies soon.");
     }
     if (report.unnamed() > 0) {
-      lines.add("Unused blobs that the cluster will remove: " + report.unnamed() + ".");
+      lines.add("Blobs that nothing names: " + report.unnamed() + ". See `trainyard prune`.");
     }
     lines.addAll(violations(style));
     lines.addAll(waiting(style));

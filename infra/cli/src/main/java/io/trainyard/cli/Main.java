@@ -3,6 +3,8 @@ package io.trainyard.cli;
 import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.JoinCommand;
 import io.trainyard.cli.cluster.LeaveCommand;
+import io.trainyard.cli.cluster.PruneCommand;
+import io.trainyard.cli.cluster.RecoverCommand;
 import io.trainyard.cli.cluster.RotateCommand;
 import io.trainyard.cli.cluster.StartCommand;
 import io.trainyard.cli.cluster.StatusCommand;
@@ -99,6 +101,8 @@ public final class Main implements Callable<Integer> {
         new CommandContext(
             TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
     ClientCommands.addTo(root, context);
+    root.addSubcommand(new RecoverCommand(console, cluster, context));
+    root.addSubcommand(new PruneCommand(context));
     root.addSubcommand("worker", WorkerCommand.with(console, cluster, context));
     CommandFailureHandler failures = new CommandFailureHandler(console, cluster);
     root.setExecutionExceptionHandler(failures).setParameterExceptionHandler(failures);

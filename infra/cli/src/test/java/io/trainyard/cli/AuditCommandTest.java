@@ -59,7 +59,7 @@ class AuditCommandTest {
             "Replayed the journal in 3.3 s (events: 4711, runs: 128). Verified checkpoints: 9,"
                 + " models: 112.",
             "Blobs and datasets that lack a copy: 2. The cluster makes the copies soon.",
-            "Unused blobs that the cluster will remove: 1.",
+            "Blobs that nothing names: 1. See `trainyard prune`.",
             "INVARIANT  RUN  VIOLATION",
             "I4         r-1  Its model cannot be used.",
             "WAITING RUN  STATE   MINUTES  REASON",

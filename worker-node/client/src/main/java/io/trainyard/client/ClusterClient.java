@@ -8,6 +8,8 @@ import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.cluster.Leftovers;
+import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
@@ -41,6 +43,21 @@ public final class ClusterClient {
   public AuditReport audit(int minutes) {
     Call call = Call.of(Route.CLUSTER_AUDIT).query("waiting", minutes).within(AUDIT);
     return calls.json(call, AuditReport.class);
+  }
+
+  /** Counts the stored data that nothing names. */
+  public Leftovers leftovers() {
+    return calls.json(Call.of(Route.LEFTOVERS).within(AUDIT), Leftovers.class);
+  }
+
+  /** Registers the models and datasets among the leftovers. */
+  public RecoveryReport recover() {
+    return calls.json(Call.of(Route.LEFTOVERS_RECOVER).within(AUDIT), RecoveryReport.class);
+  }
+
+  /** Permanently deletes the leftovers that are older than an hour, and counts them. */
+  public Leftovers prune() {
+    return calls.json(Call.of(Route.LEFTOVERS_PRUNE).within(AUDIT), Leftovers.class);
   }
 
   public WorkerList workers() {

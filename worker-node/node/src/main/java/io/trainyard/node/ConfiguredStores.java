@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.node.config.HostPort;
 import io.trainyard.node.config.KafkaClientProperties;
 import io.trainyard.node.config.NodeConfig;
@@ -11,6 +12,7 @@ import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSettings;
 import io.trainyard.store.cluster.ClusterSettings;
 import io.trainyard.store.cluster.ClusterStores;
+import io.trainyard.store.embedded.DatabaseRecovery;
 import io.trainyard.store.embedded.EmbeddedStores;
 import io.trainyard.store.kafka.KafkaClients;
 import io.trainyard.store.redis.RedisSettings;
@@ -18,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +41,12 @@ final class ConfiguredStores {
   static Stores embedded(Path folder, Clock clock, MeterRegistry meters) {
     nativesFolder().ifPresent(NativeLibraries::installSqliteIn);
     return EmbeddedStores.open(folder, clock, meters);
+  }
+
+  static DatabaseReport checkDatabase(Path folder, boolean restore) {
+    nativesFolder().ifPresent(NativeLibraries::installSqliteIn);
+    DatabaseRecovery recovery = new DatabaseRecovery(folder, Clock.system(ZoneId.systemDefault()));
+    return restore ? recovery.restore() : recovery.check();
   }
 
   static Stores cluster(NodeConfig config, Clock clock, MeterRegistry meters) {

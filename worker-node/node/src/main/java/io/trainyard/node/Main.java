@@ -53,6 +53,9 @@ public final class Main {
         System.exit(printMathsReport());
         return;
       }
+      if (flags.checkDatabase().isPresent()) {
+        System.exit(printDatabaseReport(flags.checkDatabase().get(), flags.restore()));
+      }
       config = new ConfigLoader().load(flags, System.getenv());
       if (flags.move().isPresent()) {
         prepareZstd();
@@ -64,6 +67,17 @@ public final class Main {
       return;
     }
     System.exit(run(config));
+  }
+
+  private static int printDatabaseReport(Path folder, boolean restore) {
+    try { // As UTF-8 on every system, because it names a path.
+      System.out.writeBytes(Json.bytes(ConfiguredStores.checkDatabase(folder, restore)));
+      System.out.println();
+      return 0;
+    } catch (TrainyardException e) {
+      System.out.println(e.getMessage());
+      return FAILED;
+    }
   }
 
   private static void prepareZstd() {

@@ -124,6 +124,7 @@ final class MasterNode {
             encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),
+            stores.recovery(datasets),
             stores.transfers(datasets, history, version),
             stores.startTokens());
     nodeResources.closeLater(

@@ -30,9 +30,12 @@ import io.trainyard.node.master.predict.PredictionService;
 import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.master.predict.StoredTestData;
 import io.trainyard.node.messaging.AuditJournalReader;
+import io.trainyard.node.recovery.RecordedDeletions;
+import io.trainyard.node.recovery.RecoveryService;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
+import io.trainyard.node.service.Recovery;
 import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.node.weights.WeightsFinder;
@@ -159,17 +162,34 @@ final class MasterStores {
 
   /** Starts to repair missing replicas, and to delete data that has expired. */
   void startMaintenance(DatasetsService datasets) {
-    Duration deletedRuns = Duration.ofMinutes(config.retention().deletedRunMinutes());
-    BlobRetention retention = new BlobRetention(droppedCheckpoints, this::isRemoved, deletedRuns);
+    BlobRetention retention = retention();
     nodeResources
         .closeLater("store maintenance", new StoreMaintenance())
         .start(
             shared.stores().repair(catalog),
+            shared.stores().backup(),
             new BlobGarbageCollector(
                 shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
             datasets.uploads()::discardExpired,
             shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes)),
-            deletedRuns);
+            retention.ofDeletedRuns());
+  }
+
+  private BlobRetention retention() {
+    return new BlobRetention(
+        droppedCheckpoints,
+        new RecordedDeletions(shared.journal()::registry, catalog),
+        Duration.ofMinutes(config.retention().deletedRunMinutes()));
+  }
+
+  Recovery recovery(DatasetsService datasets) {
+    return new RecoveryService(
+        shared.stores(),
+        shared.journal(),
+        datasets,
+        retention(),
+        new BlobsReferencedByRuns(shared.journal(), JOURNAL_TIMEOUT),
+        shared.clock());
   }
 
   private List<Supplier<Set<String>>> referencedBlobs() {

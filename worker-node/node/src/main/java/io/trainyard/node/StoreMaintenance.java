@@ -10,8 +10,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Maintains the stored data on a single background thread: repairs missing replicas, deletes
- * unreferenced blobs, expires unpublished uploads and sets the retention of topics.
+ * Maintains the stored data on a single background thread: repairs missing replicas, copies the
+ * database, deletes unreferenced blobs, expires unpublished uploads and sets the retention of
+ * topics.
  */
 final class StoreMaintenance implements AutoCloseable {
   private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(2);
@@ -37,6 +38,7 @@ final class StoreMaintenance implements AutoCloseable {
    */
   void start(
       Runnable replicaRepair,
+      Runnable backup,
       BlobGarbageCollector collector,
       Runnable expireUploads,
       Runnable topicRetention,
@@ -51,6 +53,7 @@ final class StoreMaintenance implements AutoCloseable {
             TimeUnit.MILLISECONDS);
     repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
     repeat(EARLY_DELAY, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
+    repeat(EARLY_DELAY, REPAIR_INTERVAL, backup);
     repeat(EARLY_DELAY, TOPIC_RETENTION_INTERVAL, topicRetention);
     repeat(EARLY_DELAY, UPLOAD_EXPIRY_INTERVAL, expireUploads);
   }

@@ -53,6 +53,11 @@ public interface Stores extends AutoCloseable {
   /** What a master repeats every few seconds to restore replicas and count lost blobs. */
   Runnable repair(BlobReferences references);
 
+  /** What a master repeats every few seconds to keep a copy of records that have no replicas. */
+  default Runnable backup() {
+    return () -> {};
+  }
+
   /** For {@link Health#mode}; nothing may depend on it but descriptions. */
   @Nullable String mode();
 

@@ -9,6 +9,8 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorChecks;
 import io.trainyard.localcluster.doctor.DoctorFinding;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -34,9 +36,7 @@ public final class DoctorCommand extends ProcessCommand {
     TerminalOutput terminal = TerminalOutput.of(console);
     String program = ProgramVersion.ofThisProcess().text();
     DoctorReport report =
-        json
-            ? DoctorReport.of(program, doctor(finding -> {}).examine(network))
-            : printFindings(program, terminal);
+        json ? DoctorReport.of(program, examine(finding -> {})) : printFindings(program, terminal);
     if (json) {
       terminal.printJson(report);
     }
@@ -51,7 +51,7 @@ public final class DoctorCommand extends ProcessCommand {
     terminal.print(program);
     terminal.print("");
     DoctorReport report =
-        DoctorReport.of(program, doctor(finding -> show(finding, text, terminal)).examine(network));
+        DoctorReport.of(program, examine(finding -> show(finding, text, terminal)));
     terminal.redraw("");
     terminal.print("");
     terminal.print(text.end(report));
@@ -64,8 +64,16 @@ public final class DoctorCommand extends ProcessCommand {
     terminal.redraw(MORE_TO_COME);
   }
 
-  private DoctorChecks doctor(Consumer<DoctorFinding> listener) {
+  private List<DoctorFinding> examine(Consumer<DoctorFinding> listener)
+      throws InterruptedException {
     boolean hasScreen = DesktopCommand.canOpen(console);
-    return new DoctorChecks(console.environment(), cluster.kind(), hasScreen, listener);
+    List<DoctorFinding> findings =
+        new ArrayList<>(
+            new DoctorChecks(console.environment(), cluster.kind(), hasScreen, listener)
+                .examine(network));
+    if (findings.stream().noneMatch(finding -> finding.status() == CheckStatus.FAILS)) {
+      new LeftoversCheck(console).examine().ifPresent(listener.andThen(findings::add));
+    }
+    return findings;
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.OnDemandWorker;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.doctor.DatabaseCheck;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.mode.MoveProgress;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -163,11 +165,28 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     if (options.extraWorkers()) {
       ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
     }
-    var unused = started.supervisor().outcome().thenAccept(failed -> failed.ifPresent(this::fail));
+    var unused =
+        started.supervisor().outcome().thenAcceptAsync(failed -> failed.ifPresent(this::fail));
   }
 
-  /** Called on the supervisor's thread, which has already started to stop the services. */
+  /** The supervisor has already started to stop the services. */
   private void fail(StartFailure failed) {
+    databaseFault().ifPresentOrElse(why -> fail(why, List.of()), () -> failWithLog(failed));
+  }
+
+  /** Asked only after a failure, because it takes a process. */
+  private Optional<String> databaseFault() {
+    try {
+      return plan.topology().isEmbedded()
+          ? new DatabaseCheck(options.home(), Installation.find()).whyUnusable()
+          : Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      LOG.atWarn().setCause(e).log("the database cannot be checked");
+      return Optional.empty();
+    }
+  }
+
+  private void failWithLog(StartFailure failed) {
     try {
       fail(failed.message(), new ServiceLogFile(failed.log()).excerpt(EXCERPT_LINES));
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.ClusterKind;
@@ -122,6 +123,9 @@ public final class DoctorChecks {
           trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
       Optional<LocalClusterStatus> cluster = cluster(home);
       report(DiskSpaceCheck.of(home.folder()));
+      if (embedded && HomeMode.of(home).hasData(Topology.embedded())) {
+        report(runCheck(DatabaseCheck.NAME, new DatabaseCheck(home, installation)::examine));
+      }
       report(
           runCheck(
               MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster, embedded)));

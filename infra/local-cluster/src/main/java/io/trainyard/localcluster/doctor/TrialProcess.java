@@ -47,9 +47,13 @@ record TrialProcess(List<String> command, Path folder, Map<String, String> envir
   }
 
   Outcome run() throws IOException {
+    return run(TIMEOUT);
+  }
+
+  Outcome run(Duration timeout) throws IOException {
     Path output = Files.createTempFile("trainyard-doctor", ".txt");
     try {
-      int exitCode = await(program(output).start());
+      int exitCode = await(program(output).start(), timeout);
       return new Outcome(exitCode, new String(Files.readAllBytes(output), UTF_8));
     } catch (IOException e) {
       return new Outcome(Outcome.NOT_STARTED, String.valueOf(e.getMessage()));
@@ -69,9 +73,9 @@ record TrialProcess(List<String> command, Path folder, Map<String, String> envir
   }
 
   /** Keeps the input stream open, because the processes of Trainyard end when it closes. */
-  private static int await(Process process) {
+  private static int await(Process process, Duration timeout) {
     try {
-      if (process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         return process.exitValue();
       }
       process.destroyForcibly().waitFor();

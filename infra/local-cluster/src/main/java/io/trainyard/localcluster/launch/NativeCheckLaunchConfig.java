@@ -17,11 +17,16 @@ import java.util.Map;
  */
 public record NativeCheckLaunchConfig(TrainyardHome home, Installation installation) {
   public List<String> command(Path scratch) {
+    return command(scratch, List.of("--maths"));
+  }
+
+  /** The same process for another check of the node program. */
+  public List<String> command(Path scratch, List<String> arguments) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
         .add(NodeJvmTuning.forThisMachine().workerFlags(natives(), new ThreadLimit(1)))
         .add(archives.flags(ClassDataSharing.JvmKind.EMBEDDED_WORKER, false))
-        .run(classPath(), NodeLaunchConfig.MAIN, "--maths");
+        .run(classPath(), NodeLaunchConfig.MAIN, arguments.toArray(String[]::new));
   }
 
   /** Environment variables in addition to those of this process. */

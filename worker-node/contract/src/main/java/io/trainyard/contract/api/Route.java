@@ -25,6 +25,9 @@ public enum Route {
 
   CLUSTER("GET", "/api/v1/cluster", TOKEN, MASTER),
   CLUSTER_AUDIT("GET", "/api/v1/cluster/audit", TOKEN, MASTER),
+  LEFTOVERS("GET", "/api/v1/cluster/leftovers", TOKEN, MASTER),
+  LEFTOVERS_RECOVER("POST", "/api/v1/cluster/recover", TOKEN, MASTER),
+  LEFTOVERS_PRUNE("POST", "/api/v1/cluster/prune", TOKEN, MASTER),
   WORKERS("GET", "/api/v1/workers", TOKEN, MASTER),
   WORKER_EXITED("POST", "/api/v1/workers/{worker}/exited", TOKEN, MASTER),
   SEND_TEST_RECORD("POST", "/api/v1/kafka/test-record", TOKEN, EVERY_NODE),

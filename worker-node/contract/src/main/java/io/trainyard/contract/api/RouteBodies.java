@@ -5,6 +5,8 @@ import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.cluster.Leftovers;
+import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
@@ -101,6 +103,8 @@ public final class RouteBodies {
       case STATUS -> Optional.of(WorkerView.class);
       case CLUSTER -> Optional.of(ClusterView.class);
       case CLUSTER_AUDIT -> Optional.of(AuditReport.class);
+      case LEFTOVERS, LEFTOVERS_PRUNE -> Optional.of(Leftovers.class);
+      case LEFTOVERS_RECOVER -> Optional.of(RecoveryReport.class);
       case WORKERS -> Optional.of(WorkerList.class);
       case KAFKA_CLIENT -> Optional.of(KafkaClientSettings.class);
       case RUNS -> Optional.of(RunList.class);

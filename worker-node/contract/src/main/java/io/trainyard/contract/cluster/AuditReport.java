@@ -14,7 +14,7 @@ import java.util.List;
  * @param modelsVerified models whose bytes in Cassandra match their hash
  * @param underReplicated blobs and datasets that were written while a Cassandra node was down and
  *     still lack a copy
- * @param unnamed blobs older than a day that nothing refers to; the collector deletes them next
+ * @param unnamed blobs older than a day that nothing refers to
  * @param waiting runs that have been QUEUED or STARTING for longer than the requested time; this is
  *     no violation
  * @param violations the first 100

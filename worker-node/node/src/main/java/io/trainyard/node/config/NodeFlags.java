@@ -44,6 +44,18 @@ public final class NodeFlags {
       description = "copy all data between trainyard.embedded-dir and the cluster, then exit")
   private @Nullable String move;
 
+  @Option(
+      names = "--check-database",
+      paramLabel = "FOLDER",
+      description =
+          "print the state of the embedded mode's database as one line of JSON, then exit")
+  private @Nullable Path checkDatabase;
+
+  @Option(
+      names = "--restore",
+      description = "with --check-database: replace a broken database; no node may use it")
+  private boolean restore;
+
   private NodeFlags() {}
 
   /**
@@ -79,6 +91,15 @@ public final class NodeFlags {
   /** The direction, if the process only copies the data. */
   public Optional<String> move() {
     return Optional.ofNullable(move);
+  }
+
+  /** The folder, if the process only checks its database. */
+  public Optional<Path> checkDatabase() {
+    return Optional.ofNullable(checkDatabase);
+  }
+
+  public boolean restore() {
+    return restore;
   }
 
   /** The settings by their full names, including {@code --role}. */

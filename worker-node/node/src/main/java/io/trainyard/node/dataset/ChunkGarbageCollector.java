@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes chunks that no dataset references. Waits until no dataset is being stored, as new chunks
- * have no reference yet. Safe for use by any thread.
+ * Deletes the chunks of a removed or failed dataset that no other one has. Waits until no dataset
+ * is being stored, as new chunks have no reference yet. Safe for use by any thread.
  */
 public final class ChunkGarbageCollector {
   private static final Logger log = LoggerFactory.getLogger(ChunkGarbageCollector.class);
@@ -78,12 +78,12 @@ public final class ChunkGarbageCollector {
 
   /**
    * Deletes the chunks among these that no dataset references; call it within {@link
-   * #withRemovalLock}. Throws if the references are not known; then the garbage collector deletes
-   * the chunks a day later.
+   * #withRemovalLock}. Throws if the references are not known.
    */
   void collect(Collection<String> chunks) {
     Set<String> orphans = new LinkedHashSet<>(chunks);
     orphans.removeAll(catalog.referencedBlobs());
+    orphans.removeAll(new LostDatasets(catalog).chunks());
     for (String orphan : orphans) {
       blobs.remove(orphan);
       var unused = cache.evict(orphan);
@@ -99,13 +99,22 @@ public final class ChunkGarbageCollector {
     postponeOnFailure(chunks, () -> collect(chunks));
   }
 
-  private static void postponeOnFailure(Collection<String> chunks, Runnable collection) {
+  private void postponeOnFailure(Collection<String> chunks, Runnable collection) {
     try {
       collection.run();
     } catch (TrainyardException e) {
       log.atWarn()
           .addKeyValue("chunks", chunks.size())
           .log("Unreferenced chunks are left to the garbage collector: {}", e.getMessage());
+      discard(chunks);
+    }
+  }
+
+  private void discard(Collection<String> chunks) {
+    try {
+      chunks.forEach(blobs::discard);
+    } catch (TrainyardException e) {
+      log.warn("Unreferenced chunks stay until `trainyard prune`: {}", e.getMessage());
     }
   }
 

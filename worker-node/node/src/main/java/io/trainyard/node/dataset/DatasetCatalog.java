@@ -120,14 +120,19 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
 
   /** A lost manifest references no chunks; it is itself reported as lost. */
   private boolean references(String dataset, String blob) {
+    return intactManifest(dataset).filter(found -> found.blobs().contains(blob)).isPresent();
+  }
+
+  /** Empty if the manifest is damaged or missing. */
+  public Optional<DatasetManifest> intactManifest(String dataset) {
     try {
-      return blobsOf(dataset).contains(blob);
+      return blobs.find(dataset).map(blob -> manifest(dataset));
     } catch (CorruptBlobException e) {
       log.atWarn()
           .addKeyValue("dataset", dataset)
           .setCause(e)
           .log("The manifest of a dataset is lost");
-      return false;
+      return Optional.empty();
     }
   }
 

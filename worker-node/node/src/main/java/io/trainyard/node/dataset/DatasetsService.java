@@ -344,12 +344,18 @@ public final class DatasetsService implements Datasets {
     collector.withRemovalLock(
         () -> {
           new VersionChains(catalog.list()).checkRemovable(view);
-          List<String> chunks = catalog.manifest(view.id()).blobs();
+          List<String> chunks =
+              catalog.intactManifest(view.id()).map(DatasetManifest::blobs).orElse(List.of());
           // Deletes the row first, so that every dataset in the list is complete.
           table.remove(view.id());
-          collector.tryCollect(chunks);
           blobs.remove(view.id());
+          collector.tryCollect(chunks);
         });
+  }
+
+  /** Runs work that deletes chunks while no dataset is being stored; throws BUSY after a while. */
+  public void whileNotStoring(Runnable work) {
+    collector.withRemovalLock(work);
   }
 
   @Override

@@ -57,6 +57,18 @@ public record ImportableDataset(
    */
   public static ImportableDataset verify(DatasetView view, byte[] manifest, ChunkReader chunks)
       throws IOException {
+    return verify(
+        view.id(),
+        view.name(),
+        new DatasetDetails(view.source(), view.warnings(), List.of()),
+        manifest,
+        chunks);
+  }
+
+  /** The same without a description; the items of each class are counted anew. */
+  public static ImportableDataset verify(
+      String expectedId, String name, DatasetDetails given, byte[] manifest, ChunkReader chunks)
+      throws IOException {
     try {
       DatasetManifest read = Json.readStrict(manifest, DatasetManifest.class);
       Complete.lacks(read)
@@ -65,7 +77,7 @@ public record ImportableDataset(
                 throw invalid("it has no " + field, null);
               });
       String id = Checksums.sha256(ByteBuffer.wrap(Json.bytes(read)));
-      require(id.equals(view.id()), "the hash of its manifest is not its id");
+      require(id.equals(expectedId), "the hash of its manifest is not its id");
       checkManifest(read);
       long[] classItems = new long[read.classes()];
       for (DatasetSplit split : List.of(read.training(), read.validation(), read.test())) {
@@ -75,10 +87,13 @@ public record ImportableDataset(
       checkNotes(read, chunks);
       DatasetDetails details =
           new DatasetDetails(
-              Words.printable(view.source()),
-              view.warnings().stream().limit(MAX_WARNINGS).map(ImportableDataset::warning).toList(),
+              Words.printable(given.source()),
+              given.warnings().stream()
+                  .limit(MAX_WARNINGS)
+                  .map(ImportableDataset::warning)
+                  .toList(),
               Arrays.stream(classItems).boxed().toList());
-      return new ImportableDataset(id, DatasetName.validate(view.name()), details, read, chunks);
+      return new ImportableDataset(id, DatasetName.validate(name), details, read, chunks);
     } catch (com.fasterxml.jackson.core.JacksonException e) {
       throw invalid("its manifest cannot be read", e);
     } catch (CorruptChunkException | IllegalArgumentException | ArithmeticException e) {

@@ -11,6 +11,7 @@ import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
 import io.trainyard.node.service.Models;
 import io.trainyard.node.service.Predictor;
+import io.trainyard.node.service.Recovery;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Searches;
 import io.trainyard.node.service.Tokens;
@@ -41,6 +42,7 @@ public sealed interface NodeServices {
       Encoders encoders,
       Workers workers,
       Audits audits,
+      Recovery recovery,
       ClusterImportExport transfers,
       Tokens tokens)
       implements NodeServices {}

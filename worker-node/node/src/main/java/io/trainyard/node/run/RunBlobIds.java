@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the stored blobs that runs still need. The garbage collector may delete all others. */
+/** Lists the stored blobs that runs still need. */
 public final class RunBlobIds {
   private RunBlobIds() {}
 

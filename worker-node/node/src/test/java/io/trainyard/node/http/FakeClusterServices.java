@@ -4,12 +4,15 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.cluster.Leftovers;
+import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.node.service.Audits;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
+import io.trainyard.node.service.Recovery;
 import io.trainyard.node.service.Workers;
 import java.time.Duration;
 
@@ -52,6 +55,23 @@ final class FakeClusterServices {
     @Override
     public void reportExit(String workerId, WorkerExit exit) {
       backend.record("exited " + workerId + " " + exit.pid());
+    }
+  }
+
+  record FakeRecovery(FakeBackend backend) implements Recovery {
+    @Override
+    public Leftovers leftovers() {
+      return backend.answer("leftovers", Route.LEFTOVERS, Leftovers.class);
+    }
+
+    @Override
+    public RecoveryReport recover() {
+      return backend.answer("recover", Route.LEFTOVERS_RECOVER, RecoveryReport.class);
+    }
+
+    @Override
+    public Leftovers prune() {
+      return backend.answer("prune", Route.LEFTOVERS_PRUNE, Leftovers.class);
     }
   }
 }

@@ -93,6 +93,7 @@ final class TestWebServer implements AutoCloseable {
             new FakeEncoders(fakeBackend),
             new FakeClusterServices.FakeWorkers(fakeBackend),
             new FakeClusterServices.FakeAudits(fakeBackend),
+            new FakeClusterServices.FakeRecovery(fakeBackend),
             new FakeTransfers(fakeBackend),
             tokens);
   }

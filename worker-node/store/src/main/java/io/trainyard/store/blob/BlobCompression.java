@@ -1,6 +1,7 @@
 package io.trainyard.store.blob;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -35,10 +36,14 @@ public enum BlobCompression {
         return Optional.empty();
       }
       byte[] raw = arrays.apply((int) size);
-      long read = Zstd.decompressByteArray(raw, 0, raw.length, from, 0, from.length);
-      return Zstd.isError(read) || read != size
-          ? Optional.empty()
-          : Optional.of(ByteBuffer.wrap(raw));
+      try {
+        long read = Zstd.decompressByteArray(raw, 0, raw.length, from, 0, from.length);
+        return Zstd.isError(read) || read != size
+            ? Optional.empty()
+            : Optional.of(ByteBuffer.wrap(raw));
+      } catch (ZstdException e) {
+        return Optional.empty();
+      }
     }
   };
 

@@ -16,26 +16,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes blobs that have had no reference for their {@link BlobRetention}. Runs only on the master
- * and only with a quorum. Deletes with the timestamp of what it read, so newer writes survive. One
- * thread calls the methods, which block.
+ * Deletes blobs that were given up, and have had no reference for their {@link BlobRetention}. Runs
+ * only on the master and only with a quorum. Deletes with the timestamp of what it read, so newer
+ * writes survive. One thread calls the methods, which block.
  */
 public final class BlobGarbageCollector {
   private static final Logger log = LoggerFactory.getLogger(BlobGarbageCollector.class);
 
-  /** The scan for parts without a record reads a part of each blob, so it runs rarely. */
-  private static final int PARTS_SCAN_EVERY = 24;
-
   private final BlobRecords records;
-  private final BlobBytes bytes;
-  private final EmbeddingRows embeddings;
+  private final BlobStore store;
   private final List<Supplier<Set<String>>> references;
   private final BlobRetention retention;
   private final Clock clock;
   private final Counter markedCounter;
   private final Counter deletedCounter;
   private final Counter unmarkedCounter;
-  private int runs;
 
   /**
    * @param references each returns all ids that are referenced, or throws, and then nothing is
@@ -48,8 +43,7 @@ public final class BlobGarbageCollector {
       Clock clock,
       MeterRegistry meters) {
     this.records = blobs.storage().records();
-    this.bytes = blobs.storage().bytes();
-    this.embeddings = blobs.embeddings().rows();
+    this.store = blobs;
     this.references = List.copyOf(references);
     this.retention = retention;
     this.clock = clock;
@@ -83,18 +77,10 @@ public final class BlobGarbageCollector {
 
   private void collectAll() {
     Instant now = clock.instant();
-    boolean scan = runs % PARTS_SCAN_EVERY == 0;
-    List<String> withParts = scan ? bytes.ids() : List.of();
-    List<String> withEmbeddings = scan ? embeddings.chunkIds() : List.of();
     List<TimestampedBlobRecord> blobs = records.allWithQuorum();
-    GarbageCollectionPlan plan = collect(blobs, now);
-    Set<String> recorded = new HashSet<>();
-    blobs.forEach(version -> recorded.add(version.blob().id()));
-    deletePartsWithoutRecord(withParts, recorded, now);
-    // A worker can finish a job just after its chunk was deleted.
-    withEmbeddings.stream().filter(id -> !recorded.contains(id)).forEach(embeddings::delete);
-    // Last, so that a scan that was postponed is made up for.
-    runs++;
+    Set<String> referenced = referencedIds(references);
+    referenced.addAll(retention.evidence().chunksOfLostDatasets());
+    GarbageCollectionPlan plan = collect(blobs, referenced, now);
     if (!plan.mark().isEmpty() || !plan.delete().isEmpty()) {
       log.atInfo()
           .addKeyValue("blobs", blobs.size())
@@ -114,13 +100,13 @@ public final class BlobGarbageCollector {
           .ifPresentOrElse(stored::add, () -> retention.dropped().remove(id));
     }
     if (!stored.isEmpty()) {
-      collect(stored, now);
+      collect(stored, referencedIds(references), now);
     }
   }
 
-  private GarbageCollectionPlan collect(List<TimestampedBlobRecord> blobs, Instant now) {
-    GarbageCollectionPlan plan =
-        GarbageCollectionPlan.of(blobs, referencedIds(references), retention, now);
+  private GarbageCollectionPlan collect(
+      List<TimestampedBlobRecord> blobs, Set<String> referenced, Instant now) {
+    GarbageCollectionPlan plan = GarbageCollectionPlan.of(blobs, referenced, retention, now);
     plan.mark().forEach(version -> mark(version, now));
     plan.unmark().forEach(version -> unmark(version, now));
     plan.delete().forEach(version -> delete(version, now));
@@ -152,27 +138,7 @@ public final class BlobGarbageCollector {
     if (current.isEmpty()) {
       return;
     }
-    // A put() since the blob was marked wrote all of it again, with a later timestamp.
-    long until = current.get().timestampAt(current.get().unreferencedSince().orElseThrow()) + 1;
-    records.deleteWrittenUntil(id, until);
-    bytes.deleteWrittenUntil(id, until);
-    if (version.blob().kind() == BlobKind.CHUNK) {
-      embeddings.delete(id);
-    }
+    store.deleteMarked(current.get());
     deletedCounter.increment();
-  }
-
-  /** Deletes what a put() left if it ended after writing parts and before writing the record. */
-  private void deletePartsWithoutRecord(List<String> withParts, Set<String> recorded, Instant now) {
-    for (String id : withParts) {
-      if (!recorded.contains(id)) {
-        long newest = bytes.newestWriteTime(id);
-        if (newest
-            < TimestampedBlobRecord.toMicros(now.minus(BlobRetention.USUAL.untilDeletion()))) {
-          bytes.deleteWrittenUntil(id, newest);
-          deletedCounter.increment();
-        }
-      }
-    }
   }
 }

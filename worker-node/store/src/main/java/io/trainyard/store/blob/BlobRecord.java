@@ -40,6 +40,9 @@ public record BlobRecord(
   /** When the garbage collector first found no reference to the blob; a put() removes this. */
   public static final String UNREFERENCED_SINCE = "unnamed_since";
 
+  /** When a chunk should have been deleted with its dataset; a put() removes this. */
+  public static final String DISCARDED = "discarded";
+
   /** When it was found that every replica is damaged; a put() writes the bytes again. */
   public static final String DAMAGED_SINCE = "damaged_since";
 
@@ -53,7 +56,10 @@ public record BlobRecord(
 
   /** Whether a put() can keep the stored bytes: replicated, intact and referenced. */
   boolean isReusable() {
-    return !underReplicated && !isDamaged() && !attributes.containsKey(UNREFERENCED_SINCE);
+    return !underReplicated
+        && !isDamaged()
+        && !attributes.containsKey(UNREFERENCED_SINCE)
+        && !attributes.containsKey(DISCARDED);
   }
 
   /** Whether every replica is known to be damaged. */

@@ -1,17 +1,15 @@
 package io.trainyard.store.blob;
 
 import java.time.Duration;
-import java.util.function.Predicate;
 
 /**
- * Decides how long a blob without a reference stays. Its time is short only if the journal shows
- * that the blob is not about to get one. Thread-safe.
+ * Decides whether a blob without a reference is deleted, and when. Its time is short only if the
+ * journal shows that the blob is not about to get one. Thread-safe.
  *
- * @param isRunDeleted whether the journal has removed the run with this id
  * @param ofDeletedRuns how long the models and checkpoints of deleted runs stay
  */
 public record BlobRetention(
-    DroppedCheckpoints dropped, Predicate<String> isRunDeleted, Duration ofDeletedRuns) {
+    DroppedCheckpoints dropped, DeletionEvidence evidence, Duration ofDeletedRuns) {
   static final Delays USUAL = new Delays(Duration.ofHours(1), Duration.ofHours(24));
 
   /** Lets a prediction that has just chosen the checkpoint read it. */
@@ -23,12 +21,22 @@ public record BlobRetention(
    */
   record Delays(Duration untilMark, Duration untilDeletion) {}
 
+  /** Whether a record says that the blob may go once nothing references it. */
+  boolean isGivenUp(BlobRecord blob) {
+    String run = blob.attributes().get(BlobRecord.RUN);
+    return isDropped(blob)
+        || blob.attributes().containsKey(BlobRecord.DISCARDED)
+        || (run != null && (evidence.isRunDeleted(run) || evidence.hasGivenUp(run, blob.kind())));
+  }
+
   Delays of(BlobRecord blob) {
     if (isDropped(blob)) {
       return DROPPED;
     }
     String run = blob.attributes().get(BlobRecord.RUN);
-    return run != null && isRunDeleted.test(run) ? new Delays(Duration.ZERO, ofDeletedRuns) : USUAL;
+    return run != null && evidence.isRunDeleted(run)
+        ? new Delays(Duration.ZERO, ofDeletedRuns)
+        : USUAL;
   }
 
   /** False for an imported copy, which has no attempt attribute and will get a reference. */

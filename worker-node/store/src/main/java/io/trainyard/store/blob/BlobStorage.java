@@ -53,6 +53,9 @@ public interface BlobStorage {
   /** Deletes the record first: a blob with a record is complete. */
   void remove(String id);
 
+  /** Gives records to intact bytes without one, if the two are kept in different places. */
+  default void restoreRecords() {}
+
   BlobRecords records();
 
   BlobBytes bytes();

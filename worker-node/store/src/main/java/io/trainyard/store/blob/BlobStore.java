@@ -10,9 +10,11 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -219,8 +221,9 @@ public final class BlobStore {
   }
 
   /**
-   * Marks a blob as unreferenced. The garbage collector deletes it later unless it is referenced or
-   * stored again; deleting it here could take it from somebody who is storing the same bytes.
+   * Starts the retention of a blob that its run gave up. The garbage collector deletes it later
+   * unless it is referenced or stored again; deleting it here could take it from somebody who is
+   * storing the same bytes.
    */
   public void release(String id) {
     try {
@@ -245,6 +248,40 @@ public final class BlobStore {
   /** For the garbage collection. */
   BlobStorage storage() {
     return storage;
+  }
+
+  /** Sets an attribute until the next put(). Does nothing if there is no such blob. */
+  public void annotate(String id, String attribute, String value) {
+    find(id).ifPresent(blob -> storage.writeRecord(blob.withAttribute(attribute, value)));
+  }
+
+  /** Lets the garbage collector delete a chunk unless a dataset has it. Needs no quorum. */
+  public void discard(String id) {
+    annotate(id, BlobRecord.DISCARDED, clock.instant().toString());
+  }
+
+  /** Like {@link #all}, after intact files that have lost their records got new ones. */
+  public List<BlobRecord> allWithRestored() {
+    storage.restoreRecords();
+    return all();
+  }
+
+  /** The ids of bytes that are no blob: unfinished, damaged, or their record is lost. Slow. */
+  public Set<String> idsWithoutRecord() {
+    Set<String> ids = new HashSet<>(storage.bytes().ids());
+    all().forEach(blob -> ids.remove(blob.id()));
+    return ids;
+  }
+
+  /** A put() since the blob was marked wrote all of it again, with a later timestamp. */
+  void deleteMarked(TimestampedBlobRecord version) {
+    String id = version.blob().id();
+    long until = version.timestampAt(version.unreferencedSince().orElseThrow()) + 1;
+    storage.records().deleteWrittenUntil(id, until);
+    storage.bytes().deleteWrittenUntil(id, until);
+    if (version.blob().kind() == BlobKind.CHUNK) {
+      embeddings.rows().delete(id);
+    }
   }
 
   /** Deletes a blob at once. */

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the garbage collector does with each blob. A blob without a reference is marked, and deleted
- * if it was neither referenced nor stored again for its {@link BlobRetention} after that.
- * Immutable.
+ * What the garbage collector does with each blob. A blob that was given up and has no reference is
+ * marked, and deleted if it was neither referenced nor stored again for its {@link BlobRetention}
+ * after that. Immutable.
  *
  * @param mark blobs that have no reference now
  * @param delete blobs that have had no reference for long enough
- * @param unmark marked blobs that are referenced again
+ * @param unmark marked blobs that are referenced again, or that nobody gave up
  */
 record GarbageCollectionPlan(
     List<TimestampedBlobRecord> mark,
@@ -39,7 +39,7 @@ record GarbageCollectionPlan(
     List<TimestampedBlobRecord> unmark = new ArrayList<>();
     for (TimestampedBlobRecord version : blobs) {
       boolean marked = version.unreferencedSince().isPresent();
-      if (referenced.contains(version.blob().id())) {
+      if (referenced.contains(version.blob().id()) || !retention.isGivenUp(version.blob())) {
         if (marked) {
           unmark.add(version);
         }

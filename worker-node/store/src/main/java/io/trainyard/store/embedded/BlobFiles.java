@@ -16,11 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,7 +103,7 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
   }
 
   /** Makes the names in a folder survive a power cut. Windows opens no folder, and needs none. */
-  private static void sync(Path directory) throws IOException {
+  static void sync(Path directory) throws IOException {
     if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (FileChannel channel = FileChannel.open(directory)) {
         channel.force(true);
@@ -115,19 +115,22 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
   @Override
   public List<String> ids() {
     Instant abandoned = Instant.now().minus(ABANDONED_AFTER);
-    File[] directories = Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0]);
-    List<String> ids = new ArrayList<>();
-    for (File directory : directories) {
-      for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
-        if (ID.matcher(file.getName()).matches()) {
-          ids.add(file.getName());
-        } else if (directory.getName().equals(UNFINISHED)
-            && file.lastModified() < abandoned.toEpochMilli()) {
-          delete(file.toPath());
-        }
-      }
-    }
-    return ids;
+    filesIn(folder.resolve(UNFINISHED).toFile())
+        .filter(file -> file.lastModified() < abandoned.toEpochMilli())
+        .forEach(file -> delete(file.toPath()));
+    return idsIn(folder);
+  }
+
+  static List<String> idsIn(Path folder) {
+    return filesIn(folder.toFile())
+        .flatMap(BlobFiles::filesIn)
+        .map(File::getName)
+        .filter(ID.asMatchPredicate())
+        .toList();
+  }
+
+  private static Stream<File> filesIn(File directory) {
+    return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
   }
 
   @Override
@@ -148,12 +151,12 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
         });
   }
 
-  /** Windows keeps a file that is being read. It has no record, so a later collection finds it. */
+  /** Windows keeps a file that is being read. It then counts as left over. */
   private static void delete(Path file) {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      LOG.atInfo().addKeyValue("file", file).log("A file is deleted later: {}", e.toString());
+      LOG.atInfo().addKeyValue("file", file).log("A file could not be deleted: {}", e.toString());
     }
   }
 

@@ -48,10 +48,14 @@ final class Database implements AutoCloseable {
     this.writer = writer;
   }
 
-  /** Creates the file and its tables if they are missing. */
+  /** Creates the file and its tables if the folder has no data yet. */
   static Database open(Path folder) {
-    Path file = folder.resolve("trainyard.db");
+    StoreFolder store = new StoreFolder(folder);
+    Path file = store.database();
     try {
+      if (store.lacksDatabase()) {
+        throw StorageFailure.missing(file);
+      }
       return new Database(file, Schema.open(file));
     } catch (SQLException | IOException e) {
       throw StorageFailure.of(file, e);

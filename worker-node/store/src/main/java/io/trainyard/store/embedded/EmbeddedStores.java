@@ -22,6 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Everything in one folder, which the processes of one computer can use at the same time. */
 public final class EmbeddedStores implements Stores {
+  /** A larger database would delay the start; its damage shows when it is read or copied. */
+  private static final long MAX_BYTES_CHECKED_AT_START = 64 << 20;
+
+  private final StoreFolder folder;
+  private final DatabaseCopies copies;
+  private volatile boolean keepsCopies;
   private final Database database;
   private final SqliteLog log;
   private final BlobStore blobs;
@@ -29,8 +35,10 @@ public final class EmbeddedStores implements Stores {
   private final LoneExchange exchange = new LoneExchange();
   private final MeterRegistry meters;
 
-  private EmbeddedStores(Path folder, Database database, Clock clock, MeterRegistry meters) {
-    FileBlobs files = new FileBlobs(folder.resolve("blobs"), database, clock, meters);
+  private EmbeddedStores(StoreFolder folder, Database database, Clock clock, MeterRegistry meters) {
+    FileBlobs files = new FileBlobs(folder.blobs(), database, clock, meters);
+    this.folder = folder;
+    this.copies = new DatabaseCopies(folder, clock);
     this.database = database;
     this.log = new SqliteLog(database, clock);
     this.blobs = new BlobStore(files, new SqliteEmbeddings(database), clock, meters);
@@ -41,12 +49,21 @@ public final class EmbeddedStores implements Stores {
   /** Creates what is missing. The folder must be on a disk of this computer. */
   public static Stores open(Path folder, Clock clock, MeterRegistry meters) {
     Path absolute = folder.toAbsolutePath();
-    return new EmbeddedStores(absolute, Database.open(absolute), clock, meters);
+    return new EmbeddedStores(new StoreFolder(absolute), Database.open(absolute), clock, meters);
   }
 
-  /** Opening has done this. */
+  /** Opening has done this, so it only checks them. */
   @Override
-  public void createTables() {}
+  public void createTables() {
+    if (folder.database().toFile().length() <= MAX_BYTES_CHECKED_AT_START) {
+      var unused =
+          database.read(
+              sql -> {
+                DatabaseFile.verify(sql);
+                return true;
+              });
+    }
+  }
 
   @Override
   public void awaitTables(Duration timeout) {}
@@ -116,6 +133,13 @@ public final class EmbeddedStores implements Stores {
     return () -> check.nameUsersOfLostBlobs(references).ifPresent(lost::set);
   }
 
+  /** From now on, closing makes a copy, too. */
+  @Override
+  public Runnable backup() {
+    keepsCopies = true;
+    return copies::copyIfDue;
+  }
+
   @Override
   public String mode() {
     return Health.EMBEDDED;
@@ -126,6 +150,9 @@ public final class EmbeddedStores implements Stores {
     try (database;
         log) {
       exchange.close();
+      if (keepsCopies) {
+        copies.copyIfChanged();
+      }
     }
   }
 }

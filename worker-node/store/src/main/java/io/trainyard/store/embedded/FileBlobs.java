@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
+import io.trainyard.store.blob.BlobRecognition;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStorage;
 import io.trainyard.store.blob.Checksums;
@@ -22,8 +23,10 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,5 +184,21 @@ final class FileBlobs implements BlobStorage {
   @Override
   public BlobBytes bytes() {
     return files;
+  }
+
+  @Override
+  public void restoreRecords() {
+    Set<String> ids = new HashSet<>(files.ids());
+    database.query("SELECT id FROM blobs", row -> row.getString(1)).forEach(ids::remove);
+    for (String id : ids) {
+      Path file = files.fileOf(id);
+      try {
+        BlobRecognition.of(id, file).ifPresent(blob -> records.restore(blob, file));
+      } catch (IOException e) {
+        LOG.atWarn()
+            .addKeyValue("file", file)
+            .log("A file stays without a record: {}", e.toString());
+      }
+    }
   }
 }

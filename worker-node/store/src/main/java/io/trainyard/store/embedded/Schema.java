@@ -42,7 +42,7 @@ final class Schema {
     }
   }
 
-  private static void prepare(Sql sql, Path file) throws SQLException, IOException {
+  static long knownFormat(Sql sql, Path file) throws SQLException {
     long format = sql.number("PRAGMA user_version");
     if (format > FORMAT) {
       throw new TrainyardException(
@@ -50,12 +50,20 @@ final class Schema {
           "UPGRADE NEEDED: a newer Trainyard wrote %s (format %d, this one reads %d)."
               .formatted(file, format, FORMAT));
     }
+    return format;
+  }
+
+  private static void prepare(Sql sql, Path file) throws SQLException, IOException {
+    long format = knownFormat(sql, file);
     // On macOS, only a full sync reaches the disk. The log file shrinks back to 16 MB.
     sql.script("PRAGMA fullfsync = ON; PRAGMA journal_size_limit = 16000000");
     if (format == 0) {
       sql.script("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL");
       sql.script(
           "BEGIN IMMEDIATE;\n%s PRAGMA user_version = %d; COMMIT".formatted(tables(), FORMAT));
+    } else {
+      // A copy is a single file until it becomes the database.
+      sql.script("PRAGMA journal_mode = WAL");
     }
   }
 

@@ -31,7 +31,17 @@ final class Sql implements AutoCloseable {
   }
 
   Sql(Path file) throws SQLException {
+    this(file, new SQLiteConfig());
+  }
+
+  /** Neither creates the file nor changes it. */
+  static Sql readOnly(Path file) throws SQLException {
     SQLiteConfig config = new SQLiteConfig();
+    config.setReadOnly(true);
+    return new Sql(file, config);
+  }
+
+  private Sql(Path file, SQLiteConfig config) throws SQLException {
     config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
     config.setGetGeneratedKeys(false);
     // The system's file cache does this work for all connections.

@@ -8,6 +8,8 @@ import io.trainyard.store.blob.BlobRecords;
 import io.trainyard.store.blob.TimestampedBlobRecord;
 import io.trainyard.store.embedded.Database.Durability;
 import io.trainyard.store.table.StoredJson;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -28,6 +30,21 @@ record SqliteBlobRecords(Database database) implements BlobRecords {
         StoredRecord.textOf(blob),
         blob.isDamaged(),
         TimestampedBlobRecord.toMicros(Instant.now()));
+  }
+
+  /** Yields to a put() or a deletion of the same blob. */
+  void restore(BlobRecord blob, Path file) {
+    database.change(
+        Durability.LATER,
+        sql -> {
+          if (Files.exists(file)) {
+            sql.update(
+                "INSERT OR IGNORE INTO blobs VALUES (?, ?, 0, ?)",
+                blob.id(),
+                StoredRecord.textOf(blob),
+                TimestampedBlobRecord.toMicros(Instant.now()));
+          }
+        });
   }
 
   @Override

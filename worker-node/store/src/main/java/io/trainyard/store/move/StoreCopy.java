@@ -48,7 +48,12 @@ public record StoreCopy(Stores from, Stores to, MoveListener listener) {
   /** The log comes first, before Kafka deletes more of its old records. */
   private List<Piece> pieces(LogRestorer restorer) {
     List<Piece> pieces = new ArrayList<>(PartitionPiece.allOf(from.log(), restorer));
-    from.blobs().all().forEach(blob -> pieces.add(new BlobPiece(blob)));
+    from.blobs().allWithRestored().forEach(blob -> pieces.add(new BlobPiece(blob)));
+    int fragments = from.blobs().idsWithoutRecord().size();
+    if (fragments > 0) {
+      listener.note(
+          "Unfinished or damaged blobs without a record are left out: " + fragments + ".");
+    }
     from.blobs().embeddings().rows().chunkIds().forEach(id -> pieces.add(new EmbeddingsPiece(id)));
     from.history().runIds().forEach(id -> pieces.add(new HistoryPiece(id)));
     pieces.add(new TablesPiece());

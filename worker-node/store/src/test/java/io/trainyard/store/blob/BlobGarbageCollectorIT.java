@@ -71,7 +71,7 @@ class BlobGarbageCollectorIT {
   }
 
   private BlobGarbageCollector collector(Duration later, Supplier<Set<String>> references) {
-    BlobRetention retention = new BlobRetention(dropped, run -> false, DAY);
+    BlobRetention retention = new BlobRetention(dropped, new NamedRuns(), DAY);
     return new BlobGarbageCollector(store, List.of(references), retention, clockAt(later), meters);
   }
 
@@ -92,7 +92,7 @@ class BlobGarbageCollectorIT {
   }
 
   private String put(long seed) {
-    return store.put(BlobKind.CHECKPOINT, noise(seed), Map.of()).id();
+    return store.put(BlobKind.CHECKPOINT, noise(seed), Map.of("run", "ended")).id();
   }
 
   private boolean hasBytes(String id) {
@@ -124,12 +124,14 @@ class BlobGarbageCollectorIT {
     EmbeddingKey used = embed(store.put(BlobKind.CHUNK, noise(22), Map.of()).id());
     EmbeddingKey removed = embed(store.put(BlobKind.CHUNK, noise(23), Map.of()).id());
     named.add(used.chunkId());
+    store.discard(used.chunkId());
+    store.discard(forgotten.chunkId());
 
     store.remove(removed.chunkId());
     assertThat(isStored(removed)).isFalse();
     EmbeddingKey late = embed(removed.chunkId());
     collectAt(Duration.ofHours(2));
-    assertThat(isStored(late)).isFalse();
+    assertThat(isStored(late)).isTrue();
     assertThat(isStored(forgotten)).isTrue();
     collectAt(Duration.ofHours(2).plus(DAY));
 
@@ -339,16 +341,15 @@ class BlobGarbageCollectorIT {
   }
 
   @Test
-  void deletesPartsThatAnUnfinishedPutLeft() {
+  void keepsBytesWithoutARecord() {
     begin = Instant.now();
     String id = put(7);
     store.storage().records().deleteWrittenUntil(id, TimestampedBlobRecord.toMicros(Instant.now()));
 
     collectAt(Duration.ofHours(2));
     assertThat(hasBytes(id)).isTrue();
-    collectAt(DAY);
-
-    assertThat(hasBytes(id)).isFalse();
+    collectAt(DAY.multipliedBy(9));
+    assertThat(hasBytes(id)).isTrue();
     put(7);
     assertThat(store.readRaw(id)).contains(noise(7));
   }

@@ -18,7 +18,7 @@ class GarbageCollectionPlanTest {
 
   private final DroppedCheckpoints dropped = new DroppedCheckpoints();
   private final BlobRetention retention =
-      new BlobRetention(dropped, "deleted"::equals, Duration.ofMinutes(30));
+      new BlobRetention(dropped, new NamedRuns(), Duration.ofMinutes(30));
 
   private static TimestampedBlobRecord blob(String id, Duration age) {
     return new TimestampedBlobRecord(record(id, age, Map.of()), 1);
@@ -31,7 +31,8 @@ class GarbageCollectionPlanTest {
 
   private static BlobRecord record(String id, Duration age, Map<String, String> attributes) {
     return new BlobRecord(
-        id, BlobKind.MODEL, BlobCompression.NONE, 1, 1, 1, false, NOON.minus(age), attributes);
+            id, BlobKind.MODEL, BlobCompression.NONE, 1, 1, 1, false, NOON.minus(age), attributes)
+        .withAttribute("run", "ended");
   }
 
   @Test
@@ -92,11 +93,11 @@ class GarbageCollectionPlanTest {
   @ParameterizedTest
   @CsvSource({
     "CHECKPOINT, active, 1, true, 5",
-    // Its event may still be on the way, or an ended run has kept it.
-    "CHECKPOINT, active, 1, false, 1440",
+    // An ended run has kept it.
+    "CHECKPOINT, ended, 1, false, 1440",
     // An import has stored the same bytes.
-    "CHECKPOINT, imported, , true, 1440",
-    "MODEL, active, 1, true, 1440",
+    "CHECKPOINT, ended, , true, 1440",
+    "MODEL, ended, 1, true, 1440",
     "CHECKPOINT, deleted, 1, false, 30",
     "MODEL, deleted, , false, 30"
   })
@@ -117,6 +118,18 @@ class GarbageCollectionPlanTest {
         .isEmpty();
     assertThat(GarbageCollectionPlan.of(blobs, Set.of(), retention, due).delete()).isEqualTo(blobs);
     assertThat(GarbageCollectionPlan.of(blobs, Set.of("a"), retention, due).delete()).isEmpty();
+  }
+
+  @Test
+  void takesBackAMarkThatOnlyAMissingRecordHasCaused() {
+    List<TimestampedBlobRecord> blobs =
+        List.of(
+            storedAtNoon(
+                BlobKind.MODEL,
+                Map.of("run", "unknown", BlobRecord.UNREFERENCED_SINCE, NOON.toString())));
+
+    assertThat(GarbageCollectionPlan.of(blobs, Set.of(), retention, NOON.plus(Duration.ofDays(99))))
+        .isEqualTo(new GarbageCollectionPlan(List.of(), List.of(), blobs));
   }
 
   @Test

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.store.blob.BlobGarbageCollector;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobRetention;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.blob.DroppedCheckpoints;
+import io.trainyard.store.blob.LeftoverBlobs;
+import io.trainyard.store.blob.NamedRuns;
 import io.trainyard.store.blob.TimestampedBlobRecord;
 import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSession;
@@ -50,7 +51,7 @@ class CassandraBlobsIT {
   }
 
   @Test
-  void theGarbageCollectorDeletesThePartsOfALargeCheckpointWithoutARecord() {
+  void pruningDeletesThePartsOfALargeCheckpointWithoutARecord() {
     CassandraTables.truncate(session, "blobs", "blob_parts");
     BlobPartTable parts = new BlobPartTable(session);
     ByteBuffer part = ByteBuffer.allocate(BlobPartTable.PART_BYTES);
@@ -58,10 +59,11 @@ class CassandraBlobsIT {
       parts.writeWithQuorum("large", i, part, TimestampedBlobRecord.toMicros(Instant.now()));
     }
     Duration day = Duration.ofHours(25);
-    BlobRetention retention = new BlobRetention(new DroppedCheckpoints(), run -> false, day);
-    Clock later = Clock.offset(Clock.systemUTC(), day);
+    BlobRetention retention = new BlobRetention(new DroppedCheckpoints(), new NamedRuns(), day);
+    LeftoverBlobs leftovers = new LeftoverBlobs(store, retention);
+    Instant now = Instant.now();
 
-    new BlobGarbageCollector(store, List.of(), retention, later, new SimpleMeterRegistry()).tick();
+    leftovers.fragments(now).forEach(id -> leftovers.deleteFragment(id, now));
 
     assertThat(parts.ids()).isEmpty();
   }

@@ -78,7 +78,7 @@ class DatabaseTest {
   void saysThatAFileIsDamaged() throws IOException {
     Files.write(folder.resolve("trainyard.db"), Checksums.toArray(Samples.noise(9_000, 1)));
 
-    assertThatThrownBy(() -> open(folder)).hasMessageContaining("the database is damaged");
+    assertThatThrownBy(() -> open(folder)).hasMessageContaining("trainyard.db is damaged");
   }
 
   @Test

@@ -30,6 +30,14 @@ public record ClusterRoutes(
     handlers
         .onExecutor(Route.CLUSTER, executors.healthChecks(), this::cluster)
         .onExecutor(Route.CLUSTER_AUDIT, executors.transfers(), this::audit)
+        .onExecutor(
+            Route.LEFTOVERS, executors.transfers(), request -> services.recovery().leftovers())
+        .onExecutor(
+            Route.LEFTOVERS_RECOVER,
+            executors.transfers(),
+            request -> services.recovery().recover())
+        .onExecutor(
+            Route.LEFTOVERS_PRUNE, executors.transfers(), request -> services.recovery().prune())
         .onExecutor(Route.KAFKA_CLIENT, executors.shortCalls(), request -> kafkaClient)
         .onExecutor(Route.WORKERS, executors.shortCalls(), request -> services.workers().list())
         .onExecutor(Route.WORKER_EXITED, executors.shortCalls(), this::reportExit);

@@ -34,6 +34,27 @@ routes:
           maximum: {{maxAuditWaitingMinutes}}
     errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
 
+  LEFTOVERS:
+    summary: Count data without an owner
+    description: >-
+      Counts the stored data that no run or dataset names and that nobody has deleted, as after the
+      loss of the journal. The cluster keeps it.
+    errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
+  LEFTOVERS_RECOVER:
+    summary: Recover models and datasets
+    description: >-
+      Registers the stored models and datasets that nothing names, and lists those that are damaged
+      or missing. It deletes nothing, and can be repeated.
+    errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
+  LEFTOVERS_PRUNE:
+    summary: Delete data without an owner
+    description: >-
+      Permanently deletes the data that nothing names, except that of the last hour, and counts what
+      it has deleted.
+    errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
   WORKERS:
     summary: List workers
     description: Lists the workers with the state from their latest heartbeats.

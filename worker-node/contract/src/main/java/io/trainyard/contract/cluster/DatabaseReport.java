@@ -1,0 +1,24 @@
+package io.trainyard.contract.cluster;
+
+/**
+ * The state of the embedded mode's database.
+ *
+ * @param text for people, without a final full stop
+ */
+public record DatabaseReport(State state, String text) {
+
+  /** What {@code trainyard recover} has to do. */
+  public enum State {
+    INTACT,
+    /** There are files that it does not know. */
+    INCOMPLETE,
+    /** A copy has all its events, and more. */
+    OUTDATED,
+    /** Damaged or missing. */
+    BROKEN
+  }
+
+  public boolean needsReplacing() {
+    return state == State.OUTDATED || state == State.BROKEN;
+  }
+}

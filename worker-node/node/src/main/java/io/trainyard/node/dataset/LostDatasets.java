@@ -1,0 +1,51 @@
+package io.trainyard.node.dataset;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobRecord;
+import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.blob.CorruptBlobException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the manifests that are stored without a row in the table of datasets. Slow. */
+public record LostDatasets(DatasetCatalog catalog) {
+  private static final Logger LOG = LoggerFactory.getLogger(LostDatasets.class);
+
+  /** Throws if some may be missing. */
+  public Set<String> chunks() {
+    List<BlobRecord> blobs = catalog.blobs().allWithRestored();
+    Set<String> listed =
+        catalog.table().allWithQuorum().stream()
+            .map(row -> row.view().id())
+            .collect(Collectors.toSet());
+    return blobs.stream()
+        .filter(blob -> !listed.contains(blob.id()))
+        .flatMap(blob -> manifestIn(blob).stream())
+        .flatMap(manifest -> manifest.blobs().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Empty for other blobs, such as the held-out answers of a model, which have the same kind. */
+  public Optional<DatasetManifest> manifestIn(BlobRecord blob) {
+    if (blob.kind() != BlobKind.MANIFEST || blob.attributes().containsKey(BlobRecord.RUN)) {
+      return Optional.empty();
+    }
+    try {
+      Optional<ByteBuffer> json = catalog.blobs().readRaw(blob.id());
+      return json.isEmpty()
+          ? Optional.empty()
+          : Optional.of(Json.read(Checksums.toArray(json.get()), DatasetManifest.class));
+    } catch (IOException | CorruptBlobException e) {
+      LOG.atDebug().addKeyValue("blob", blob.id()).setCause(e).log("A blob is no manifest");
+      return Optional.empty();
+    }
+  }
+}
