@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import org.slf4j.Logger;
@@ -45,7 +47,7 @@ final class BoxFiles {
           "txt", Pattern.compile(YOLO.pattern() + "|\\.\\w{3,4} (\\d+,){4}\\d"));
 
   private static final Pattern FORMAT_FOLDER =
-      Pattern.compile("(?i)(jpeg|png)?images|segmentation(class|object)");
+      Pattern.compile("(?i)(jpeg|png)images|segmentation(class|object)");
   private static final Logger LOG = LoggerFactory.getLogger(BoxFiles.class);
 
   private final Map<String, Integer> seen = new HashMap<>();
@@ -61,13 +63,15 @@ final class BoxFiles {
   }
 
   /** Its numbers of classes would otherwise name pictures such as 1.jpg. */
-  static boolean isYolo(String start) {
-    return YOLO.matcher(start).lookingAt();
+  static boolean isYolo(ArchivePath path, String start) {
+    return path.ending().equals("txt") && YOLO.matcher(start).lookingAt();
   }
 
-  /** Whether a folder belongs to such a format, and so is no class. */
-  static boolean isFormatFolder(String name) {
-    return FORMAT_FOLDER.matcher(name).matches();
+  /** Whether folders belong to such a format. Beside tables and charts, images is a class. */
+  static boolean areFormatFolders(Stream<String> folders) {
+    List<String> names = folders.distinct().toList();
+    return names.stream().anyMatch(FORMAT_FOLDER.asMatchPredicate())
+        || (names.size() <= 2 && names.stream().anyMatch("images"::equalsIgnoreCase));
   }
 
   private void look(UntrustedZipFile zip, ArchivePath path, ZipEntry entry) throws IOException {

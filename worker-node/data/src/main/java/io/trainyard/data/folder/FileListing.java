@@ -171,7 +171,7 @@ final class FileListing {
 
   /** The cell that names the file of a row. */
   String written(List<String> row) {
-    return row.get(Objects.requireNonNull(naming).column());
+    return row.get(nameColumn());
   }
 
   /** One of the {@link #namesOf} the file of a row. */
@@ -179,12 +179,15 @@ final class FileListing {
     return form().ofCell(written(row), kind);
   }
 
-  /** For a file that the table lacks. */
-  List<String> rowOf(ArchivePath file) {
-    int named = Objects.requireNonNull(naming).column();
-    return IntStream.range(0, columns.size())
-        .mapToObj(at -> at == named ? file.whole() : "")
-        .toList();
+  /** The position of the column with the names. */
+  int nameColumn() {
+    return Objects.requireNonNull(naming).column();
+  }
+
+  /** Whether its names are as sure as those of another table, and no numbers that fit by chance. */
+  boolean namesFilesLike(FileListing other) {
+    return Objects.requireNonNull(naming).withEnding()
+        || find(other.rows.columns().get(other.nameColumn())) == nameColumn();
   }
 
   List<String> namesOf(ArchivePath file) {

@@ -26,8 +26,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The tables of an archive, unpacked until this is closed. Not thread-safe. */
 final class FileListings implements Closeable {
@@ -39,11 +37,10 @@ final class FileListings implements Closeable {
   private static final int MAX_UNMATCHED = 8;
 
   private static final int START_BYTES = 4096;
-  private static final Logger LOG = LoggerFactory.getLogger(FileListings.class);
 
   private final List<FileListing> all = new ArrayList<>();
   private final List<Closeable> opened = new ArrayList<>();
-  private final UnreadTables unread = new UnreadTables();
+  private final UnreadTables unread;
   private final UntrustedZipFile zip;
   private final Path folder;
   private final FileKind kind;
@@ -60,6 +57,7 @@ final class FileListings implements Closeable {
     this.kind = kind;
     this.files = files;
     this.choice = choice;
+    this.unread = new UnreadTables(kind, files);
   }
 
   static FileListings open(
@@ -80,18 +78,14 @@ final class FileListings implements Closeable {
     String start = "";
     try (InputStream in = zip.open(entry)) {
       start = new String(in.readNBytes(START_BYTES), StandardCharsets.UTF_8);
-      if (!(kind.mayHaveBoxes() && BoxFiles.isYolo(start))) {
+      if (!(kind.mayHaveBoxes() && BoxFiles.isYolo(path, start))) {
         reserve(entry.getSize());
         read(path, unpack(path, entry));
       }
     } catch (ZipException | EOFException e) {
-      unread.add(path, CodedReason.of(ReasonCode.FILE_DAMAGED, path.toString()).sentence());
+      unread.add(path, start, CodedReason.of(ReasonCode.FILE_DAMAGED, path.toString()).sentence());
     } catch (TrainyardException e) {
-      if (UnreadTables.isMeantAsTable(path, start, kind)) {
-        unread.add(path, e.problem().detail());
-      } else {
-        LOG.debug("{} is no table: {}", path, e.getMessage());
-      }
+      unread.add(path, start, e.problem().detail());
     }
   }
 

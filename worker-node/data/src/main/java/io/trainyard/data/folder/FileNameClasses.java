@@ -15,12 +15,13 @@ final class FileNameClasses {
   static final Pattern NUMBERED =
       Pattern.compile("(.*[^\\d\\s._()-])[\\s._(-]*\\d+\\)?|(\\d{1,2})[\\s._-]+\\d+");
 
-  /** Before the first period, as Edge Impulse names its samples: yes.3f2a9c01.s1.wav. */
-  static final Pattern DOTTED = Pattern.compile("(\\p{L}[\\p{L} _-]*\\d?)\\..+");
-
-  /** The same with any class, such as _noise or 50 cent, if the name is surely Edge Impulse's. */
-  static final Pattern INGESTED =
-      Pattern.compile("([^.]+)\\.(?!(?i:png|jpe?g)\\.).+\\.ingestion-.+");
+  /**
+   * Before the first period, as Edge Impulse names its samples: yes.3f2a9c01.s1.wav. A name that is
+   * surely its own can have any class, such as _noise or 50 cent.
+   */
+  static final Pattern DOTTED =
+      Pattern.compile(
+          "(\\p{L}[\\p{L} _-]*\\d?)\\..+|([^.]+)\\.(?!(?i:png|jpe?g)\\.).+\\.ingestion-.+");
 
   /** The words before a time or a code, as recorders write them: dog_2026-03-01_12-00-00.wav. */
   static final Pattern LEADING =

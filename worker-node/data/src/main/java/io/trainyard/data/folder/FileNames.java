@@ -37,7 +37,7 @@ final class FileNames {
   void add(ArchivePath file, SplitAndClass place, FileKind kind) {
     example = files++ == 0 ? file.toString() : example;
     String name = kind.stem(file.file());
-    boolean drawn = Math.floorMod(SeedMixer.mix(name.hashCode()), step) == 0;
+    boolean drawn = isDrawn(name);
     namesakes += drawn && places.getOrDefault(name, place).split() != place.split() ? 1 : 0;
     if (drawn || sizes.merge(file.folders(), 1, Integer::sum) <= FIRST_OF_FOLDER) {
       for (NameForm form : List.of(NameForm.AS_WRITTEN, NameForm.UPLOADED)) {
@@ -47,6 +47,12 @@ final class FileNames {
         }
       }
     }
+  }
+
+  /** Whether the sample has all files with this name. */
+  boolean isDrawn(String name) {
+    String stem = name.substring(name.lastIndexOf('/') + 1);
+    return Math.floorMod(SeedMixer.mix(stem.hashCode()), step) == 0;
   }
 
   /** Where the files of the sample with this name lie. */

@@ -63,17 +63,15 @@ final class FilePlaces {
     this.layout = layout;
     this.choice = choice;
     this.forms =
-        Stream.of(
-                FileNameClasses.NUMBERED,
-                FileNameClasses.INGESTED,
-                FileNameClasses.DOTTED,
-                FileNameClasses.LEADING)
+        Stream.of(FileNameClasses.NUMBERED, FileNameClasses.DOTTED, FileNameClasses.LEADING)
             .map(form -> new FileNameClasses(kind, form))
             .toList();
     FileNames files = readNames();
     try (FileListings tables = FileListings.open(zip, folder, kind, files, choice)) {
-      tables.require(choice.column());
-      tables.require(test || UploadOptions.NO_GROUP.equals(choice.group()) ? null : choice.group());
+      if (!test) {
+        tables.require(choice.column());
+        tables.require(UploadOptions.NO_GROUP.equals(choice.group()) ? null : choice.group());
+      }
       boolean needed = choice.asksForTable() || !(layout.hasClasses() || forms.get(0).areClasses());
       table =
           lackClasses
@@ -96,17 +94,19 @@ final class FilePlaces {
         table == null
             && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null));
     Optional<ArchivePath> regions = tables.regions();
-    if ((none && regions.isEmpty())
-        || (table != null && !tables.unread().isEmpty() && labelsFew(table, files))) {
-      tables.unread().refuseAny();
+    UnreadTables unread = tables.unread();
+    // The formats of boxes have .txt files that are no tables.
+    if ((none && (regions.isEmpty() || !unread.areAllTxt()))
+        || (table != null && unread.mayListFiles() && labelsFew(table))) {
+      unread.refuseAny();
     }
     if (regions.isPresent()
-        && (none || (table == null && files.folderClasses().anyMatch(BoxFiles::isFormatFolder)))) {
+        && (none || (table == null && BoxFiles.areFormatFolders(files.folderClasses())))) {
       throw kind.refuseRegions(regions.get());
     } else if (none) {
       throw withoutLabels(tables.all(), files);
     }
-    tables.unread().note().ifPresent(doubts::add);
+    unread.note().ifPresent(doubts::add);
     regions
         .filter(any -> kind.mayHaveBoxes())
         .map(file -> ImportNote.BOXES_NOT_LEARNED.sentence(file.toString()))
@@ -114,15 +114,19 @@ final class FilePlaces {
     tables.ofFiles().stream().flatMap(one -> offer(one).stream()).limit(1).forEach(doubts::add);
   }
 
-  private boolean labelsFew(LabelTable labels, FileNames files) throws IOException {
+  /** The files of a test need no labels. */
+  private boolean labelsFew(LabelTable labels) throws IOException {
+    long[] all = {0};
     long[] lacking = {0};
     zip.forEach(
-        (path, entry) ->
-            lacking[0] +=
-                kind.counts(path) && labels.place(path, layout.find(path)).className().isEmpty()
-                    ? 1
-                    : 0);
-    return Shares.isMost(lacking[0], files.files());
+        (path, entry) -> {
+          SplitAndClass place = layout.find(path);
+          if (kind.counts(path) && place.split() != Split.TEST) {
+            all[0]++;
+            lacking[0] += labels.place(path, place).className().isEmpty() ? 1 : 0;
+          }
+        });
+    return Shares.isMost(lacking[0], all[0]);
   }
 
   /** A folder whose own table has several classes may be a day or a place, and no class. */

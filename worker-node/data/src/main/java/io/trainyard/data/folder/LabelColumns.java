@@ -33,7 +33,6 @@ record LabelColumns(FileListing table, LabelChoice choice) {
    * @param needed whether nothing else gives the files their labels
    */
   List<TagSurvey> find(boolean needed) {
-
     String named = choice.column();
     if (named != null) {
       return first(table.columns(), one -> one.column().equalsIgnoreCase(named.strip()))

@@ -8,6 +8,8 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.tags.FlagColumns;
@@ -113,7 +115,10 @@ final class LabelTable {
 
   private void addAll(List<FileListing> tables, FileNames files) throws IOException {
     for (FileListing table : tables) {
-      if (table == first || (hasLabels(table) && !hasPlaceholders(table))) {
+      // Who writes a table beside an export corrects its labels.
+      boolean replaced =
+          EdgeImpulseLabels.isIndex(table.path()) && !EdgeImpulseLabels.isIndex(first.path());
+      if (table == first || (!replaced && hasLabels(table) && !hasPlaceholders(table))) {
         add(table);
       }
     }
@@ -160,13 +165,24 @@ final class LabelTable {
     boolean real =
         table.isOfRoboflow()
             || EdgeImpulseLabels.isIndex(table.path())
-            || (ofFolder && !table.split().equals(Optional.of(Split.TEST)));
+            || (ofFolder && !isOfTest(table));
     return some.size() < 2 && (some.contains("") || (!real && table.size() >= FEWEST_PLACEHOLDERS));
+  }
+
+  /** Also test/meta/labels.csv, but not for a folder such as field-test around all tables. */
+  private boolean isOfTest(FileListing table) {
+    Stream<Optional<Split>> ofFolders =
+        table.path().folders().stream()
+            .filter(folder -> !first.path().folders().contains(folder))
+            .map(SplitName::of);
+    return Stream.concat(Stream.of(table.split()), ofFolders)
+        .anyMatch(Optional.of(Split.TEST)::equals);
   }
 
   private void add(FileListing table) throws IOException {
     Function<List<String>, String> reader = reader(table);
     Map<String, String> own = labels.of(table);
+    Set<String> mixed = new HashSet<>();
     table
         .rows()
         .forEach(
@@ -177,13 +193,17 @@ final class LabelTable {
                   tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
               if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
                 own.put(table.nameIn(row), label.intern());
-                if (!earlier.isEmpty() && !earlier.equals(label)) {
-                  listedTwice =
-                      listedTwice.or(() -> Optional.of(Words.printable(table.written(row))));
-                  mixedObjects |= table.hasBoxes() && tags.isEmpty();
+                boolean differs = !earlier.isEmpty() && !earlier.equals(label);
+                if (differs && table.hasBoxes() && tags.isEmpty()) {
+                  mixed.add(table.nameIn(row));
+                } else if (differs && listedTwice.isEmpty()) {
+                  listedTwice = Optional.of(Words.printable(table.written(row)));
                 }
               }
             });
+    // A few pictures with objects of several classes are only left out.
+    mixedObjects |= !Shares.isNearlyAll(own.size() - mixed.size(), own.size());
+    mixed.forEach(own::remove);
   }
 
   /** Gives joined tags, a class or the text of a number; empty for a gap. */

@@ -54,7 +54,7 @@ final class ListedValues<T> {
       for (String name : names.computeIfAbsent(table.form(), form -> table.namesOf(file))) {
         T value = of(table).get(name);
         if (value != null
-            && table.reach().means(name, near.nearness())
+            && table.reach().means(name, file.folders())
             && (files.namesakes() == 0 || means(table, name, split))) {
           return Optional.of(new Found<>(table, value));
         }
@@ -65,8 +65,8 @@ final class ListedValues<T> {
 
   private List<Near> nearestFirst(List<String> folders) {
     return tables().stream()
+        .filter(table -> table.reach().reaches(folders))
         .map(table -> new Near(table, table.reach().nearness(folders)))
-        .filter(near -> near.table().reach().reaches(near.nearness()))
         .sorted(Comparator.comparing(Near::nearness).reversed())
         .toList();
   }

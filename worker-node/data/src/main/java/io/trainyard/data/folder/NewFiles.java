@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -8,7 +9,6 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.kind.Item;
@@ -26,15 +26,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,10 +39,12 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the files of an archive in the order of a table that lists them, with its columns. Files
- * that no table lists come last. Not thread-safe.
+ * Answers the files of an archive in the order of the tables that list them, with their columns.
+ * Files that no table lists come last. Not thread-safe.
  */
 public final class NewFiles {
+  private static final int MAX_NAMED = 3;
+
   private final UntrustedZipFile zip;
   private final FileKind kind;
   private final ItemSink sink;
@@ -77,10 +75,8 @@ public final class NewFiles {
         });
   }
 
-  /**
-   * For models that take each file as one item. Empty, and adds nothing, unless a table lists them.
-   */
-  public static Optional<String> readListed(
+  /** For models that take each file as one item. Returns what {@link #byTable} does. */
+  public static List<String> readListed(
       DatasetFile file,
       FileKind kind,
       Path scratch,
@@ -89,7 +85,7 @@ public final class NewFiles {
       ItemSink sink)
       throws IOException {
     if (!UntrustedZipFile.startsLikeOne(file)) {
-      return Optional.empty();
+      return List.of();
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
       UnpackedSizeLimit limit = new UnpackedSizeLimit(file, Files.size(file.path()));
@@ -135,11 +131,14 @@ public final class NewFiles {
     }
   }
 
-  /** Returns a note about the table; empty, and adds nothing, unless one lists the files. */
-  public Optional<String> byTable(Path scratch, List<String> own, Answerer answerer)
+  /**
+   * Returns notes about the tables; empty, and adds nothing, unless one lists the files or an
+   * unreadable one seems to.
+   */
+  public List<String> byTable(Path scratch, List<String> own, Answerer answerer)
       throws IOException {
     if (files.isEmpty() || !sink.takesListings()) {
-      return Optional.empty();
+      return List.of();
     }
     FileNames names = new FileNames(files.size());
     files
@@ -151,82 +150,55 @@ public final class NewFiles {
           tables.ofFiles().stream()
               .filter(one -> one.find("prediction") < 0 && !EdgeImpulseLabels.isIndex(one.path()))
               .toList();
-      Optional<FileListing> chosen =
-          all.stream()
-              .min(Comparator.comparing(one -> !one.split().equals(Optional.of(Split.TEST))));
-      if (chosen.isPresent()) {
-        answer(chosen.get(), all, own, answerer);
+      List<String> unread = tables.unread().note().stream().toList();
+      if (!all.isEmpty()) {
+        return joined(
+            List.of(answer(new JoinedListings(all, files.keySet()), own, answerer)), unread);
       }
-      return chosen.map(table -> ImportNote.ROWS_FROM_TABLE.sentence(table.path().toString()));
+      if (!tables.unread().mayListFiles()) {
+        return List.of();
+      }
+      byFolders(own, answerer);
+      sink.flush();
+      return unread;
     }
   }
 
-  private void answer(FileListing table, List<FileListing> all, List<String> own, Answerer answerer)
+  /** Returns the note that names the tables. */
+  private String answer(JoinedListings rows, List<String> own, Answerer answerer)
       throws IOException {
-    int[] kept = IntStream.range(0, own.size()).filter(at -> table.find(own.get(at)) < 0).toArray();
+    int[] kept = IntStream.range(0, own.size()).filter(at -> rows.find(own.get(at)) < 0).toArray();
     UnaryOperator<List<String>> added = cells -> IntStream.of(kept).mapToObj(cells::get).toList();
-    sink.begin(joined(table.rows().columns(), added.apply(own)), labelColumn(table));
-    Map<String, ArchivePath> named = named(table);
-    Set<ArchivePath> unlisted = new LinkedHashSet<>(files.keySet());
-    table
-        .rows()
-        .forEach(
-            row -> {
-              ArchivePath file = named.get(table.nameIn(row));
-              if (file == null) {
-                sink.add(
-                    table.written(row),
-                    joined(row, Collections.nCopies(kept.length, "")),
-                    NewFiles::missing);
-              } else {
-                answerer.answer(
-                    file.whole(),
-                    Objects.requireNonNull(files.get(file)),
-                    cells -> joined(row, added.apply(cells)));
-              }
-            });
-    for (FileListing other :
-        all.stream().filter(one -> one.equals(table) || isTrainingBeside(one, table)).toList()) {
-      Map<String, ArchivePath> its = named(other);
-      other.rows().forEach(row -> unlisted.remove(its.get(other.nameIn(row))));
-    }
-    for (ArchivePath file : unlisted) {
-      answerer.answer(
-          file.whole(),
-          Objects.requireNonNull(files.get(file)),
-          cells -> joined(table.rowOf(file), added.apply(cells)));
-    }
+    sink.begin(joined(rows.columns(), added.apply(own)), labelColumn(rows));
+    rows.forEach(
+        (name, file, row) -> {
+          if (file == null) {
+            sink.add(name, joined(row, Collections.nCopies(kept.length, "")), NewFiles::missing);
+          } else {
+            answerer.answer(
+                file.whole(),
+                Objects.requireNonNull(files.get(file)),
+                cells -> joined(row, added.apply(cells)));
+          }
+        });
     sink.flush();
+    List<String> paths = rows.tables().stream().map(table -> table.path().toString()).toList();
+    return ImportNote.ROWS_FROM_TABLE.sentence(Words.some(paths, MAX_NAMED));
   }
 
-  /** The folder of a competition also has the files to learn from, which nobody asks about. */
-  private static boolean isTrainingBeside(FileListing other, FileListing asked) {
-    return asked.split().equals(Optional.of(Split.TEST))
-        && other.split().filter(split -> split != Split.TEST).isPresent();
+  private ItemSink.@Nullable LabelColumn labelColumn(JoinedListings rows) {
+    return rows.tables().stream()
+        .flatMap(table -> trueClasses(table).stream())
+        .findFirst()
+        .map(column -> new ItemSink.LabelColumn(column.column(), rows.find(column.column())))
+        .orElse(null);
   }
 
-  /** Of train/1.jpg and test/1.jpg, test.csv means the second. */
-  private Map<String, ArchivePath> named(FileListing table) {
-    Map<String, ArchivePath> named = new HashMap<>();
-    for (ArchivePath file : files.keySet()) {
-      int nearness = table.reach().nearness(file.folders());
-      boolean ofSplit =
-          table.split().isPresent()
-              && file.folders().stream().map(SplitName::of).anyMatch(table.split()::equals);
-      table.namesOf(file).stream()
-          .filter(name -> table.reach().means(name, nearness))
-          .forEach(name -> named.merge(name, file, (first, later) -> ofSplit ? later : first));
-    }
-    return named;
-  }
-
-  private ItemSink.@Nullable LabelColumn labelColumn(FileListing table) {
+  private Optional<TagSurvey> trueClasses(FileListing table) {
     return new LabelColumns(table, LabelChoice.DETECTED)
         .classes(/* needed= */ true)
         .or(() -> table.columns().stream().filter(TagSurvey::hasUsualName).findFirst())
-        .filter(column -> column.cells().stream().anyMatch(classes::contains))
-        .map(column -> new ItemSink.LabelColumn(column.column(), table.find(column.column())))
-        .orElse(null);
+        .filter(column -> column.cells().stream().anyMatch(classes::contains));
   }
 
   private static PreparedItem missing() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 
@@ -24,6 +25,8 @@ final class TableEntries {
           .thenComparing(path -> FileListing.splitOf(path).orElse(Split.TRAINING));
 
   private static final int FEW = 8;
+  private static final Pattern VOC_LIST =
+      Pattern.compile("(^|/)ImageSets/(Main|Action|Layout|Segmentation)/[^/]+\\.txt$");
 
   private TableEntries() {}
 
@@ -59,7 +62,7 @@ final class TableEntries {
   /** The sample of a competition's submission, and Pascal VOC's list for each kind of object. */
   private static boolean onlySeemsLabelled(ArchivePath path) {
     return path.file().toLowerCase(Locale.ROOT).contains("submission")
-        || path.folders().contains("ImageSets");
+        || VOC_LIST.matcher(path.whole()).find();
   }
 
   private static String stem(ArchivePath table) {

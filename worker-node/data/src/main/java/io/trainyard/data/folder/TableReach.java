@@ -21,6 +21,9 @@ final class TableReach {
 
   private final int ownNearness;
 
+  /** Farther folders with listed files and no namesakes, such as extra beside train and test. */
+  private final Set<List<String>> further = new HashSet<>();
+
   /** Takes the names that the table lists. */
   TableReach(ArchivePath table, Set<String> names, FileNames files) {
     this.folders = table.folders();
@@ -34,6 +37,14 @@ final class TableReach {
     }
     this.ownNearness =
         FileNames.areNumberedAnew(contested.size()) ? Collections.max(contested.values()) : 0;
+    if (isLocal()) {
+      names.stream()
+          .filter(files::isDrawn)
+          .map(files::foldersOf)
+          .filter(places -> places.size() == 1)
+          .forEach(further::addAll);
+      contested.keySet().forEach(name -> files.foldersOf(name).forEach(further::remove));
+    }
   }
 
   /** Counts the folders of a file that the table lies in, and those that its path mentions. */
@@ -55,12 +66,12 @@ final class TableReach {
     return ownNearness > 0;
   }
 
-  boolean reaches(int nearness) {
-    return nearness >= ownNearness;
+  boolean reaches(List<String> ofFile) {
+    return !isLocal() || nearness(ofFile) >= ownNearness || further.contains(ofFile);
   }
 
-  boolean means(String name, int nearness) {
-    return reaches(nearness) && nearness >= contested.getOrDefault(name, 0);
+  boolean means(String name, List<String> ofFile) {
+    return reaches(ofFile) && nearness(ofFile) >= contested.getOrDefault(name, 0);
   }
 
   /** Its folders, and each run of words in its name, such as 2026-05-01 in seen_2026-05-01.csv. */

@@ -46,9 +46,11 @@ record PictureItemPreparer(
   @Override
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
-    return List.of(
-        NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink)
-            .orElseThrow(PictureItemPreparer::noTable));
+    List<String> notes = NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink);
+    if (notes.isEmpty()) {
+      throw noTable();
+    }
+    return notes;
   }
 
   private static TrainyardException noTable() {

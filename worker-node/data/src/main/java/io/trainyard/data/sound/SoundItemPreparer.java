@@ -38,7 +38,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.commons.io.function.IOSupplier;
@@ -197,8 +196,8 @@ final class SoundItemPreparer implements ItemPreparer {
     NewFiles clips = new NewFiles(zip, ClipFiles.kindIn(zip.file()), classes, sink);
     NewFiles.Answerer windows =
         (file, entry, row) -> answer(file, row, () -> zip.open(entry), sink);
-    Optional<String> listed = clips.byTable(scratch, COLUMNS, windows);
-    listed.ifPresent(notes::add);
+    List<String> listed = clips.byTable(scratch, COLUMNS, windows);
+    notes.addAll(listed);
     if (listed.isEmpty()) {
       clips.byFolders(COLUMNS, windows);
     }

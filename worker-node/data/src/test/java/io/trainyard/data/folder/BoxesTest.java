@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,5 +151,52 @@ class BoxesTest extends ExportFixture {
     text("coco.json", "{'annotations':[{'bbox':[]}]}");
 
     assertThat(read().warnings()).noneMatch(note -> note.contains(BOXES));
+  }
+
+  @Test
+  void aFewPicturesWithSeveralClassesAreLeftOut() throws IOException {
+    pictures();
+    table(
+        "boxes.csv",
+        HEADER,
+        13,
+        i -> "%d.png,64,64,%s,1,2,40,50".formatted(Math.min(i, 11), CLASSES.get(i % 3)));
+
+    assertThat(counts(read())).isEqualTo("healthy 4, rust 4, scab 3");
+  }
+
+  @Test
+  void imagesCanBeOneOfSeveralClasses() throws IOException {
+    add(12, i -> List.of("charts/", "images/", "tables/").get(i % 3) + i + ".png");
+    text("0.xml", VOC);
+
+    assertThat(counts(read())).isEqualTo("charts 4, images 4, tables 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ImageSets/labels.csv", "ImageSets/train.txt"})
+  void otherTablesInImageSetsAreRead(String name) throws IOException {
+    pictures();
+    table(name, "file,class", 12, i -> i + ".png," + CLASSES.get(i % 2));
+
+    assertThat(counts(read())).isEqualTo("healthy 6, rust 6");
+  }
+
+  @Test
+  void fractionsInATableAreNotYolo() throws IOException {
+    pictures();
+    String row = "%d\t0.5\t0.5\t0.2\t0.1\t%s";
+    table("scores.tsv", row.formatted(11, "rust"), 11, i -> row.formatted(i, CLASSES.get(i % 2)));
+
+    assertThat(counts(read())).isEqualTo("healthy 6, rust 6");
+  }
+
+  @Test
+  void boxesDoNotHideAnUnreadableTable() throws IOException {
+    pictures();
+    text("0.xml", VOC);
+    table("labels.csv", "file,class", 12, i -> i + (i == 5 ? ".png,a,b,c" : ".png,a"));
+
+    assertThatThrownBy(this::read).hasMessageContaining("labels.csv cannot be read");
   }
 }

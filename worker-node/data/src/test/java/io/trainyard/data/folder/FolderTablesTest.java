@@ -150,4 +150,41 @@ class FolderTablesTest extends ExportFixture {
     assertThatThrownBy(() -> read("label=species")).hasMessageContainingAll("labels.csv", "64 MB");
     assertThat(read().warnings()).anyMatch(note -> note.contains("64 MB"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"test, metadata.csv", "train, costs.csv"})
+  void anotherUnreadableTableRefusesNoPartlyLabelledFiles(String rest, String other)
+      throws IOException {
+    day("train.csv", "train/%d.png", "deer", "fox");
+    add(20, i -> rest + "/" + (100 + i) + ".png");
+    table(other, "what,who", 12, i -> i == 5 ? "a,b,c,d" : "a,b");
+
+    assertThat(counts(read())).isEqualTo("deer 6, fox 6");
+  }
+
+  @Test
+  void anUnreadableTableOfMostFilesIsRefused() throws IOException {
+    day(1, "deer", "fox");
+    add(20, i -> "day2/" + i + ".png");
+    ragged("day2/seen.csv");
+
+    assertThatThrownBy(() -> read("label=species")).hasMessageContaining("seen.csv cannot be read");
+  }
+
+  @Test
+  void namesakesInOneFolderDoNotHideTheFilesOfAnother() throws IOException {
+    add(12, i -> (i < 6 ? "photos/" : "extra/") + i + ".png");
+    add(4, i -> "new/" + i + ".png");
+    table("photos.csv", "file,species", 12, i -> i + ".png," + CLASSES.get(i % 2));
+
+    assertThat(counts(read("label=species"))).isEqualTo("healthy 6, rust 6");
+  }
+
+  @Test
+  void placeholdersDeepInATestAreNoClass() throws IOException {
+    day("train/meta/labels.csv", "train/%d.png", "deer", "fox");
+    day("test/meta/labels.csv", "test/%d.png", "deer");
+
+    assertThat(counts(read())).isEqualTo("deer 6, fox 6");
+  }
 }

@@ -181,4 +181,33 @@ class LabellingToolsTest extends ExportFixture {
 
     assertThat(counts(read())).isEqualTo("%s 4, %s 4, %s 14", a, b, c);
   }
+
+  @Test
+  void aTableCountsBeforeTheIndexOfEdgeImpulse() throws IOException {
+    add(16, i -> "training/" + i + ".png");
+    text("training/info.labels", index(i -> i + ".png", List.of("old", "older")));
+    table("labels.csv", "file,label", 16, i -> i + ".png," + CLASSES.get(i % 2));
+
+    assertThat(counts(read())).isEqualTo("healthy 8, rust 8");
+  }
+
+  @Test
+  void aSampleThatWasAddedToAnExportKeepsItsClass() throws IOException {
+    add(12, i -> sample(i, CLASSES.get(i % 2)));
+    add(1, i -> "training/rust.mine.png");
+
+    assertThat(counts(read())).isEqualTo("healthy 6, rust 7");
+  }
+
+  @Test
+  void elsewhereAnAgreementIsALabel() throws IOException {
+    add(12, i -> i + ".png");
+    table(
+        "votes.csv",
+        "file,annotation_id,annotator,agreement",
+        12,
+        i -> i + ".png,a" + i + ",Ann," + (i % 2 == 0 ? "full" : "partial"));
+
+    assertThat(counts(read())).isEqualTo("full 6, partial 6");
+  }
 }

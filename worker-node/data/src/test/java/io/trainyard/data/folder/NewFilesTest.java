@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NewFilesTest extends ExportFixture implements ItemSink {
   private final List<String> rows = new ArrayList<>();
   private @Nullable LabelColumn label;
+  private List<String> notes = List.of();
 
   private void predict(String ending, Runnable tables) throws IOException {
     add(9, i -> CLASSES.get(i % 3) + "/" + i + ending);
@@ -25,7 +26,7 @@ class NewFilesTest extends ExportFixture implements ItemSink {
     files.clear();
     add(4, i -> "new/n" + i + ending);
     tables.run();
-    List<String> unused =
+    notes =
         DataKinds.of(trained)
             .preparer(trained.training().itemShape())
             .read(archive(), folder, CLASSES, this);
@@ -124,6 +125,54 @@ class NewFilesTest extends ExportFixture implements ItemSink {
           table("batch2.csv", "id", 2, i -> "n" + (2 + i));
         });
 
+    assertThat(rows).hasSize(5).endsWith("n3,batch2.csv,new/n3.png");
+  }
+
+  @Test
+  void theTablesOfAllFoldersAreJoinedAndNoFileIsAnsweredTwice() throws IOException {
+    predict(
+        ".png",
+        () -> {
+          List.of("n0", "n1", "n2")
+              .forEach(name -> files.put("later/" + name + ".png", files.get("new/n1.png")));
+          table("new/list.csv", "id,site", 3, i -> "n" + i + ",a");
+          table("new/sizes.csv", "id,size", 3, i -> "n" + i + ",4");
+          table("later/list.csv", "class,image", 4, i -> CLASSES.get(i % 2) + ",n" + i + ".png");
+        });
+
+    assertThat(rows)
+        .hasSize(9)
+        .containsSubsequence(
+            "id,site,class,table,file",
+            "n0,a,,new/list.csv,new/n0.png",
+            "n1.png,,rust,later/list.csv,later/n1.png",
+            "n3.png,,rust,later/list.csv,: No file has this name.",
+            "new/n3.png,,,,new/n3.png");
+    assertThat(label).isEqualTo(new LabelColumn("class", 2));
+  }
+
+  private void ragged() {
+    table("seen.csv", "id,site", 12, i -> "n" + i % 4 + (i == 5 ? ",a,b,c" : ",a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".png", ".txt", ".wav"})
+  void anUnreadableTableIsNamedAndItsFilesAreAnswered(String ending) throws IOException {
+    predict(ending, this::ragged);
+
     assertThat(rows).hasSize(5);
+    assertThat(notes).anyMatch(note -> note.contains("seen.csv line 7"));
+  }
+
+  @Test
+  void anUnreadableTableIsNamedBesideAReadableOne() throws IOException {
+    predict(
+        ".png",
+        () -> {
+          ragged();
+          table("list.csv", "id", 2, i -> "n" + i);
+        });
+
+    assertThat(notes).hasSize(2).last().asString().contains("seen.csv line 7");
   }
 }

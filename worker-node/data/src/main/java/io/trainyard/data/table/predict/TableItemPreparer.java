@@ -25,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,11 +78,11 @@ public final class TableItemPreparer implements ItemPreparer {
   @Override
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
-    Optional<String> listed =
+    List<String> listed =
         preparation.hasOnlyOneText()
             ? NewFiles.readListed(file, FileKind.TEXTS, scratch, classes, this, sink)
-            : Optional.empty();
-    if (listed.isPresent()) {
+            : List.of();
+    if (!listed.isEmpty()) {
       return Stream.concat(listed.stream(), notes().stream()).toList();
     }
     try (TableRows table = TableRows.open(file, scratch, preparation)) {
