@@ -3,7 +3,7 @@ import pandas as pd
 import pytest
 
 import trainyard
-from trainyard import frames
+from trainyard import frames, uploads
 
 pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
 
@@ -66,6 +66,14 @@ def test_a_plan_gives_the_coming_promotions(cluster):
     )
 
     assert np.abs(model.predict().prediction.to_numpy() - days.visitors[140:].to_numpy()).max() < 30
+
+
+def test_holidays_are_a_country_and_dates_in_any_form():
+    given = ["GB", pd.date_range("2026-08-03", periods=2), {"2026-06-15": "Fair, first day"}]
+
+    assert uploads._fields("sales.csv", {"holidays": given}) == {
+        "holidays": "GB,2026-08-03,2026-08-04,2026-06-15=Fair first day"
+    }
 
 
 def test_times_keep_their_own_clock():

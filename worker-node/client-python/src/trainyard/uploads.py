@@ -2,11 +2,13 @@
 
 import json
 import os
+import re
 import tempfile
 import warnings
 import zipfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
+from datetime import date
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -23,7 +25,7 @@ Given = Data | frames.Convertible
 _FEW_NUMBERS = 5
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
-_FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial"]
+_FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial", "keep_far_times"]
 _PLAIN += ["tag_separator", "join_files", *_FORECAST]
 OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "plan", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
@@ -111,11 +113,25 @@ def _fields(data: Data, options: Json) -> dict[str, str]:
         fields["textColumns"] = texts
     if others := {name: use for name, use in uses.items() if use != "text"}:
         fields["columnUses"] = {name: use.upper().replace("-", "_") for name, use in others.items()}
+    if "holidays" in options:
+        fields["holidays"] = _holidays(options["holidays"])
     if "decimal" in options:
         fields["decimalComma"] = _is_first(options, "decimal", "comma", "point")
     if "dates" in options:
         fields["dayFirst"] = _is_first(options, "dates", "day-first", "month-first")
     return {name: _text(value) for name, value in fields.items()}
+
+
+def _holidays(given: object) -> str:
+    """A country, a date, names by their dates, or a list of these."""
+    if isinstance(given, date):
+        return f"{given:%Y-%m-%d}"
+    if isinstance(given, Mapping):
+        names = {day: re.sub(r"[,;\s]+", " ", str(name)) for day, name in given.items()}
+        return ",".join(f"{_holidays(day)}={name}" for day, name in names.items())
+    if isinstance(given, Iterable) and not isinstance(given, str):
+        return ",".join(map(_holidays, given))
+    return str(given)
 
 
 def _is_first(options: Json, name: str, first: str, second: str) -> bool:

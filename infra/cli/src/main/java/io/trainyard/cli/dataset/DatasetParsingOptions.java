@@ -70,11 +70,14 @@ final class DatasetParsingOptions {
   @Option(names = "--missing", paramLabel = "zero|unknown", descriptionKey = "reading.missing")
   private @Nullable String missing;
 
-  @Option(names = "--holidays", paramLabel = "COUNTRY", descriptionKey = "reading.holidays")
+  @Option(names = "--holidays", paramLabel = "COUNTRY,DATES", descriptionKey = "reading.holidays")
   private @Nullable String holidays;
 
   @Option(names = "--keep-partial", negatable = true, descriptionKey = "reading.keep-partial")
   private @Nullable Boolean keepPartial;
+
+  @Option(names = "--keep-far-times", descriptionKey = "reading.keep-far-times")
+  private @Nullable Boolean keepFarTimes;
 
   @Option(names = "--id-column", paramLabel = "COLUMN", descriptionKey = "reading.id-column")
   private @Nullable String idColumn;
@@ -141,6 +144,7 @@ final class DatasetParsingOptions {
     put(fields, "missing", missing);
     put(fields, "holidays", holidays);
     put(fields, "keepPartial", keepPartial);
+    put(fields, "keepFarTimes", keepFarTimes);
     put(fields, "idColumn", idColumn);
     put(fields, "timeColumn", timeColumn);
     put(fields, "window", window);

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.text.HolidayOption;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -8,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the rows of a table become the series of a forecast. The master derives what is null.
  *
- * @param holidays the code of a country in capitals, such as DE
+ * @param holidays a country or region in capitals, dates, or both: {@code DE-BY,2026-06-15=Fair}
  * @param keepPartial whether the last period counts although it may not be over; false leaves it
  *     out in any case
+ * @param keepFarTimes whether rows count whose time is far from all others
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ReadingOptions(
@@ -18,8 +20,19 @@ public record ReadingOptions(
     @Nullable Combine combine,
     @Nullable Missing missing,
     @Nullable String holidays,
-    @Nullable Boolean keepPartial) {
+    @Nullable Boolean keepPartial,
+    @Nullable Boolean keepFarTimes) {
   public static final ReadingOptions NONE = new ReadingOptions(null, null, null, null, null);
+
+  /** Creates options that leave out the rows whose time is far from all others. */
+  public ReadingOptions(
+      @Nullable Every every,
+      @Nullable Combine combine,
+      @Nullable Missing missing,
+      @Nullable String holidays,
+      @Nullable Boolean keepPartial) {
+    this(every, combine, missing, holidays, keepPartial, null);
+  }
 
   /** The step of the series. */
   public enum Every {
@@ -54,8 +67,9 @@ public record ReadingOptions(
         UploadOptions.choice("every", fields, Every.values()),
         UploadOptions.choice("combine", fields, Combine.values()),
         UploadOptions.choice("missing", fields, Missing.values()),
-        holidays == null ? null : holidays.strip().toUpperCase(Locale.ROOT),
-        UploadOptions.truth("keepPartial", fields.get("keepPartial")));
+        holidays == null ? null : HolidayOption.of(holidays).text(),
+        UploadOptions.truth("keepPartial", fields.get("keepPartial")),
+        UploadOptions.truth("keepFarTimes", fields.get("keepFarTimes")));
   }
 
   void addTo(Map<String, String> fields) {
@@ -64,6 +78,7 @@ public record ReadingOptions(
     UploadOptions.put(fields, "missing", word(missing));
     UploadOptions.put(fields, "holidays", holidays);
     UploadOptions.put(fields, "keepPartial", keepPartial);
+    UploadOptions.put(fields, "keepFarTimes", keepFarTimes);
   }
 
   /** As the form field has it. */

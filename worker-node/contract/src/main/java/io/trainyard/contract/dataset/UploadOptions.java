@@ -106,7 +106,8 @@ public record UploadOptions(
           "combine",
           "missing",
           "holidays",
-          "keepPartial");
+          "keepPartial",
+          "keepFarTimes");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";

@@ -76,7 +76,6 @@ public enum ReasonCode {
    * stopped responding (attempts).
    */
   WORKERS_LOST,
-
   KAFKA_DOWN,
   /** (a sentence in English). */
   KAFKA_DEGRADED,
@@ -324,6 +323,7 @@ public enum ReasonCode {
   /** (what was given, the codes of its country). */
   FORECAST_UNKNOWN_REGION,
   FORECAST_HOLIDAYS_NEED_DAYS,
+  FORECAST_HOLIDAY_DATE,
   FORECAST_WITHOUT_TOTALS,
   FORECAST_WITHOUT_FOLDS,
   FORECAST_WITHOUT_ONNX,

@@ -49,7 +49,7 @@ public record ForecastSource(
     this(timeColumn, timeParts, timeFormat, idColumns, label, sums, inputs, null);
   }
 
-  /** The country whose public holidays count; null for none. */
+  /** See {@link ReadingOptions#holidays}; null for none. */
   public @Nullable String holidays() {
     return reading == null ? null : reading.asked().holidays();
   }

@@ -1,10 +1,13 @@
 package io.trainyard.contract.forecast;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.error.CodedReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +18,26 @@ import org.jspecify.annotations.Nullable;
  * @param chosen given or derived. The step is null if no option has it, such as minutes; {@code
  *     keepPartial} is false if a period was left out
  * @param samples the latest values of the first series
+ * @param regions of the country of the holidays: their English names by their codes. Null without
+ *     holidays
  */
 public record SeriesPreview(
-    String sentence, List<CodedReason> clauses, ReadingOptions chosen, List<Sample> samples) {
+    String sentence,
+    List<CodedReason> clauses,
+    ReadingOptions chosen,
+    List<Sample> samples,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> regions) {
 
   public SeriesPreview {
     clauses = List.copyOf(clauses);
     samples = List.copyOf(samples);
+    regions = regions == null ? null : Collections.unmodifiableMap(new TreeMap<>(regions));
+  }
+
+  /** Creates a preview without holidays. */
+  public SeriesPreview(
+      String sentence, List<CodedReason> clauses, ReadingOptions chosen, List<Sample> samples) {
+    this(sentence, clauses, chosen, samples, null);
   }
 
   /**

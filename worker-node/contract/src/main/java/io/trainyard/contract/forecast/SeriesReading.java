@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *     rising. Null if no time counts as closed, as for a temperature
  * @param parts null if the times of the rows are no finer than the step
  * @param unfinished the time of the last period, if that was left out
+ * @param lastRows null unless the rows are gathered, and in what 0.4.0 has stored
+ * @param calendarEdition of the holidays, so that a corrected calendar changes no stored model.
+ *     Null without holidays, and in what 0.4.0 has stored
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SeriesReading(
@@ -24,13 +27,27 @@ public record SeriesReading(
     boolean gathered,
     @Nullable List<Integer> closed,
     @Nullable Parts parts,
-    @Nullable String unfinished) {
+    @Nullable String unfinished,
+    @Nullable LastRows lastRows,
+    @Nullable Integer calendarEdition) {
 
   public SeriesReading {
     Objects.requireNonNull(asked);
     Objects.requireNonNull(combine);
     Objects.requireNonNull(missing);
     closed = closed == null ? null : List.copyOf(closed);
+  }
+
+  /** Creates a reading as 0.4.0 has stored it. */
+  public SeriesReading(
+      ReadingOptions asked,
+      ReadingOptions.Combine combine,
+      ReadingOptions.Missing missing,
+      boolean gathered,
+      @Nullable List<Integer> closed,
+      @Nullable Parts parts,
+      @Nullable String unfinished) {
+    this(asked, combine, missing, gathered, closed, parts, unfinished, null, null);
   }
 
   /**
@@ -41,6 +58,7 @@ public record SeriesReading(
   public record Parts(TimeStep step, List<Float> empty) {}
 
   public SeriesReading withUnfinished(@Nullable String time) {
-    return new SeriesReading(asked, combine, missing, gathered, closed, parts, time);
+    return new SeriesReading(
+        asked, combine, missing, gathered, closed, parts, time, lastRows, calendarEdition);
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
@@ -80,7 +81,15 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
 
   @Override
   public int format() {
-    return forecast.source().reading() == null ? 3 : 4;
+    SeriesReading reading = forecast.source().reading();
+    if (reading == null) {
+      return 3;
+    }
+    return reading.lastRows() == null
+            && reading.calendarEdition() == null
+            && reading.asked().keepFarTimes() == null
+        ? 4
+        : 5;
   }
 
   /** A forecast needs a whole history, so there is nothing to make of single items. */

@@ -11,6 +11,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.forecast.holiday.Holidays;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads a table of series as a dataset of examples. Holds the series in memory. Blocking. */
 public final class ForecastReader {
@@ -54,17 +56,19 @@ public final class ForecastReader {
     if (rows.rows() == 0) {
       throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
     }
-    rows.dropStrayTimes();
+    CleanRows clean = CleanRows.of(rows, columns.timeFormat(), asked(), KnownHistory.NONE);
     StepDetection detection = new StepDetection(rows.timesOfSeries());
     TimeStep step = columns.timeFormat().isNumber() ? ofNumbers(detection) : detection.ofDates();
     SeriesGrid own = new SeriesGrid(rows, step);
     ReadingDetection guess =
-        new ReadingDetection(rows, own, LabelNameMeaning.of(columns.labelName()), asked());
+        new ReadingDetection(
+            rows, clean.order(), own, LabelNameMeaning.of(columns.labelName()), asked());
     TimeStep wanted = guess.step(detection);
     SeriesGrid grid = wanted.equals(step) ? own : new SeriesGrid(rows, wanted);
     int far = Objects.requireNonNullElse(options.series().horizon(), Integer.MAX_VALUE);
     SeriesReading reading = guess.reading(grid);
-    ParsedDataset dataset = dataset(grid, ResampledSeries.of(grid, reading, far, one -> one));
+    ParsedDataset dataset =
+        dataset(grid, ResampledSeries.of(grid, reading, far, KnownHistory.NONE), clean.warnings());
     return grid != own && guess.sumsUnequalParts(reading)
         ? dataset.with(DataWarning.of(ImportNote.FORECAST_UNEVEN, Map.of("combine", "mean")))
         : dataset;
@@ -76,10 +80,16 @@ public final class ForecastReader {
     return columns.label() != null
         ? given
         : new ReadingOptions(
-            given.every(), Combine.COUNT, given.missing(), given.holidays(), given.keepPartial());
+            given.every(),
+            Combine.COUNT,
+            given.missing(),
+            given.holidays(),
+            given.keepPartial(),
+            given.keepFarTimes());
   }
 
-  private ParsedDataset dataset(SeriesGrid grid, ResampledSeries made) {
+  private ParsedDataset dataset(
+      SeriesGrid grid, ResampledSeries made, List<DataWarning> aboutRows) {
     TimeStep step = grid.step();
     ForecastSource source = source(grid, made.reading());
     List<Series> all = made.series().stream().filter(Series::hasValue).toList();
@@ -95,9 +105,16 @@ public final class ForecastReader {
         examples.preparation(kept.stream().map(Series::stored).toList());
     List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
     notes.addAll(ForecastSummary.aboutSeries(made.series(), current));
+    long end = all.stream().mapToLong(Series::end).max().orElseThrow();
+    Holidays.of(source)
+        .ifPresent(days -> notes.addAll(days.notes(DayDeviations.dateOf(step, end))));
     SpecialDays.note(current, source, step, horizon).ifPresent(notes::add);
     return new ForecastSummary(columns, preparation, all)
-        .dataset(examples, notes, made.warnings(grid, source.label()));
+        .dataset(
+            examples,
+            notes,
+            Stream.concat(aboutRows.stream(), made.warnings(grid, source.label()).stream())
+                .toList());
   }
 
   /**

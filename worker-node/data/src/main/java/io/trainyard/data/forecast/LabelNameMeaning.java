@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 enum LabelNameMeaning {
   ID("^id$|(?<= )(id|no|nr)$|\\S+(nummer|nr)"),
   AVERAGE("avg|average|mean|median|rates?|ratios?|percent\\S*|pct|%|durchschnitt\\S*|prozent"),
-  TOTAL("(sub|line)?total\\S*|sum|amount|sold|gesamt\\S*|\\S*summe|\\S*betrag"),
-  STOCK("(stock|inventory|balance)(?! (price|index))|on hand|\\S*bestand|kontostand|saldo"),
+  RUNNING("cumulative|cumulated|running (total|sum)|ytd|kumuliert\\S*"),
+  MOVEMENT(
+      "sold|(stock|inventory|balance) (changes?|movements?|transfers?|purchases?|sales|received)"),
+  STOCK("(stock|inventory|balance)(?! (price|index))|on hand|\\S*(bestand|kontostand|saldo)"),
+  TOTAL("(sub|line)?total\\S*|sum|amount|gesamt\\S*|\\S*summe|\\S*betrag"),
   LEVEL(
       "(\\S*temp[cf]?|temperatur\\S*|humid\\S*|level|score|rating|index|close"
           + "|\\S*(temperatur|price|preis|kurs|speed|humidity|feuchte|pressure)s?"
@@ -43,9 +46,9 @@ enum LabelNameMeaning {
   /** Empty if the name leaves it open. */
   Optional<Combine> combine() {
     return switch (this) {
-      case TOTAL, AMOUNT -> Optional.of(Combine.SUM);
+      case MOVEMENT, TOTAL, AMOUNT -> Optional.of(Combine.SUM);
       case AVERAGE, LEVEL -> Optional.of(Combine.MEAN);
-      case STOCK -> Optional.of(Combine.LAST);
+      case RUNNING, STOCK -> Optional.of(Combine.LAST);
       default -> Optional.empty();
     };
   }

@@ -1,12 +1,16 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.data.forecast.reshape.TableForms;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -20,12 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -52,44 +53,57 @@ public record NewerHistory(List<Series> series, List<String> notes) {
         String example = model.step().text(own.get(0).end());
         throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_TIMES, file.name(), example);
       }
-      SeriesGrid grid = new SeriesGrid(rows, model.step());
-      Map<List<String>, Series> byId =
-          own.stream().collect(Collectors.toMap(Series::id, one -> one, (one, again) -> one));
-      UnaryOperator<Series> withPast =
-          given -> Optional.ofNullable(byId.get(given.id())).map(given::after).orElse(given);
-      ForecastSource source = model.source();
-      List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
-      if (source.reading() == null) {
-        return checked(model, asReleased(grid, source.sums(), withPast, byId.keySet()), notes);
-      }
-      ResampledSeries made = ResampledSeries.of(grid, source.reading(), model.horizon(), withPast);
-      made.warnings(grid, source.label()).stream()
-          .filter(
-              warning ->
-                  warning.options().containsKey("keepPartial")
-                      || warning.options().containsValue("zero"))
-          .forEach(warning -> notes.add(warning.sentence()));
-      return checked(model, made.series(), notes);
+      return of(model, rows, new KnownHistory(own, model.step(), model.source().reading()));
     }
   }
 
-  /** For models of 0.3.0: sums have zeros up to the end of the table, unless that is far. */
-  private static List<Series> asReleased(
-      SeriesGrid grid, boolean sums, UnaryOperator<Series> withPast, Set<List<String>> known) {
-    long start = grid.start();
-    long end = grid.end();
-    List<Series> all = new ArrayList<>();
-    for (Series given : grid.series(sums ? Combine.SUM : Combine.MEAN)) {
-      boolean padded = sums && end - given.end() + 1 < given.length();
-      Series joined = withPast.apply(given.withZeros(time -> sums, padded ? end : given.end()));
-      boolean goesOn =
-          sums
-              && known.contains(given.id())
-              && given.length() > 0
-              && end - joined.end() < joined.length();
-      all.add(goesOn ? joined.withZeros(time -> time >= start, end) : joined);
+  private static NewerHistory of(ForecastPreparation model, Observations rows, KnownHistory known) {
+    ForecastSource source = model.source();
+    SeriesReading reading = readingOf(source);
+    CleanRows clean = CleanRows.of(rows, source.timeFormat(), reading.asked(), known);
+    Optional<Observations> joined = LastPeriod.joined(clean.rows(), model.step(), reading);
+    SeriesGrid grid = new SeriesGrid(joined.orElse(clean.rows()), model.step());
+    ResampledSeries made = ResampledSeries.of(grid, reading, model.horizon(), known);
+    List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
+    clean.warnings().forEach(warning -> notes.add(warning.sentence()));
+    if (joined.isPresent()) {
+      notes.add(ImportNote.FORECAST_PERIOD_JOINED.sentence(model.step().text(grid.start())));
     }
-    return all;
+    notes.addAll(aboutPeriods(made, grid, known, source.label()));
+    return checked(model, made.series(), notes);
+  }
+
+  /** Models of 0.3.0 know neither closed times nor unfinished periods. */
+  private static SeriesReading readingOf(ForecastSource source) {
+    Combine combine = source.sums() ? Combine.SUM : Combine.MEAN;
+    Missing missing = source.sums() ? Missing.ZERO : Missing.UNKNOWN;
+    ReadingOptions asked = new ReadingOptions(null, combine, missing, null, true);
+    return Objects.requireNonNullElse(
+        source.reading(),
+        new SeriesReading(asked, combine, missing, source.sums(), null, null, null));
+  }
+
+  /** Where the history goes before, half a period needs more rows, and no option. */
+  private static List<String> aboutPeriods(
+      ResampledSeries made, SeriesGrid grid, KnownHistory known, String label) {
+    boolean continues =
+        grid.end() > grid.start() && grid.rows().ids().stream().anyMatch(known::has);
+    List<String> notes = new ArrayList<>();
+    if (continues
+        && (made.begun() == null
+            ? known.lacksRowsBefore(grid.start())
+            : grid.start() >= known.end())) {
+      notes.add(ImportNote.FORECAST_ROWS_NEEDED.sentence(grid.step().text(known.end())));
+    }
+    for (DataWarning warning : made.warnings(grid, label)) {
+      ImportNote note = ImportNote.valueOf(warning.code());
+      if (note == ImportNote.FORECAST_UNFINISHED
+          || note == ImportNote.FORECAST_UNKNOWN
+          || (note == ImportNote.FORECAST_BEGUN && !continues)) {
+        notes.add(warning.sentence());
+      }
+    }
+    return notes;
   }
 
   private static Observations.Layout layout(ForecastSource source, ProfiledTable table) {

@@ -2,23 +2,26 @@ package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.LastRows;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
-import java.util.BitSet;
+import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of a table of series as numbers, in the order of the file. */
+/** The rows of a table of series as numbers. */
 final class Observations {
   /** 96 MB. Besides its inputs, a row has four: its series, its value, and its time as two. */
   static final long MAX_CELLS = 24_000_000;
@@ -38,6 +41,7 @@ final class Observations {
   private final float[][] inputs;
   private int rows;
   private long skipped;
+  private boolean joined;
 
   /**
    * Where the cells of a row are, and how they are read.
@@ -102,49 +106,92 @@ final class Observations {
     rows++;
   }
 
-  /**
-   * Leaves out the few rows that are further from the others than these span, as after a slip in
-   * the year. One of them would be the end of its series, or the start of a long gap.
-   */
-  void dropStrayTimes() {
-    int stride = 1 + rows / ROWS_FOR_STEP;
-    double[] sorted =
-        IntStream.range(0, rows / stride).mapToDouble(i -> times[i * stride]).sorted().toArray();
-    if (sorted.length < Horizons.FEWEST_VALUES) {
-      return;
+  /** See {@link LastRows#numbers}. */
+  String pack(int[] wanted) {
+    ByteBuffer bytes = ByteBuffer.allocate(wanted.length * (4 + inputs.length) * Float.BYTES);
+    for (int row : wanted) {
+      bytes.putInt(series[row]).putDouble(times[row]).putFloat(values[row]);
+      Stream.of(inputs).forEach(input -> bytes.putFloat(input[row]));
     }
-    int few = 1 + sorted.length / 100;
-    double span = sorted[sorted.length - 1 - few] - sorted[few];
-    double middle = sorted[few] + span / 2;
-    IntPredicate near = row -> span == 0 || Math.abs(times[row] - middle) <= 1.5 * span;
-    // A whole series may lie in another period.
-    BitSet seriesNear = new BitSet();
-    IntStream.range(0, rows).filter(near).forEach(row -> seriesNear.set(series[row]));
-    keep(row -> near.test(row) || !seriesNear.get(series[row]));
+    return Base64.getEncoder().encodeToString(bytes.array());
   }
 
-  private void keep(IntPredicate wanted) {
+  static Observations unpack(LastRows stored, int inputs) {
+    ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(stored.numbers()));
+    Observations all = new Observations(bytes.remaining() / Float.BYTES / (4 + inputs), inputs);
+    stored.ids().forEach(id -> all.ids.put(id, all.ids.size()));
+    for (; all.rows < all.times.length; all.rows++) {
+      all.series[all.rows] = bytes.getInt();
+      all.times[all.rows] = bytes.getDouble();
+      all.values[all.rows] = bytes.getFloat();
+      Stream.of(all.inputs).forEach(input -> input[all.rows] = bytes.getFloat());
+    }
+    return all;
+  }
+
+  /** Older rows of the same series, and then these. */
+  Observations after(Observations older) {
+    Observations all = new Observations(older.rows + rows, inputs.length);
+    all.ids.putAll(ids);
+    all.skipped = skipped;
+    all.joined = true;
+    for (Observations part : List.of(older, this)) {
+      List<List<String>> names = part.ids();
+      for (int row = 0; row < part.rows; row++) {
+        all.set(all.rows, part, row);
+        all.series[all.rows++] = Objects.requireNonNull(ids.get(names.get(part.series[row])));
+      }
+    }
+    return all;
+  }
+
+  void keep(IntPredicate wanted) {
     int kept = 0;
     for (int row = 0; row < rows; row++) {
       if (wanted.test(row)) {
-        times[kept] = times[row];
-        series[kept] = series[row];
-        values[kept] = values[row];
-        for (float[] input : inputs) {
-          input[kept] = input[row];
-        }
-        kept++;
+        set(kept++, this, row);
       }
     }
-    skipped += rows - kept;
     rows = kept;
+    forgetEmptySeries();
+  }
+
+  private void forgetEmptySeries() {
+    List<List<String>> before = ids();
+    ids.clear();
+    for (int row = 0; row < rows; row++) {
+      series[row] = ids.computeIfAbsent(before.get(series[row]), unused -> ids.size());
+    }
+  }
+
+  void reverse() {
+    Observations spare = new Observations(1, inputs.length);
+    for (int row = 0; row < rows / 2; row++) {
+      spare.set(0, this, row);
+      set(row, this, rows - 1 - row);
+      set(rows - 1 - row, spare, 0);
+    }
+  }
+
+  private void set(int row, Observations source, int from) {
+    times[row] = source.times[from];
+    series[row] = source.series[from];
+    values[row] = source.values[from];
+    for (int i = 0; i < inputs.length; i++) {
+      inputs[i][row] = source.inputs[i][from];
+    }
+  }
+
+  /** Whether they begin with a model's rows, so that their first period is whole. */
+  boolean joined() {
+    return joined;
   }
 
   int rows() {
     return rows;
   }
 
-  /** Rows without a readable time, with a stray one, or with another number of cells. */
+  /** Rows without a readable time, or with another number of cells. */
   long skipped() {
     return skipped;
   }
@@ -157,11 +204,12 @@ final class Observations {
     return times[row];
   }
 
-  /** Of the rows that have a value. */
+  IntStream withValues() {
+    return IntStream.range(0, rows).filter(row -> !Float.isNaN(values[row]));
+  }
+
   DoubleStream valueTimes() {
-    return IntStream.range(0, rows)
-        .filter(row -> !Float.isNaN(values[row]))
-        .mapToDouble(this::time);
+    return withValues().mapToDouble(this::time);
   }
 
   int series(int row) {

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.Collectors;
@@ -59,6 +60,17 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
 
   /** Whether rows are usual in the same period before (-1) or after (1) a time. */
   boolean lacksRows(double time, int direction) {
+    return lacksParts(time, direction, start -> step.indexOf(start) == step.indexOf(time));
+  }
+
+  /** Whether rows are usual after one time and before another. */
+  boolean lacksRowsBetween(double from, double to) {
+    SeriesReading.Parts parts = reading.parts();
+    return parts != null
+        && lacksParts(from, 1, start -> parts.step().indexOf(start) < parts.step().indexOf(to));
+  }
+
+  private boolean lacksParts(double time, int direction, DoublePredicate within) {
     SeriesReading.Parts parts = reading.parts();
     if (parts == null || Boolean.TRUE.equals(reading.asked().keepPartial())) {
       return false;
@@ -66,7 +78,7 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
     double chance = 1;
     for (long part = parts.step().indexOf(time) + direction; ; part += direction) {
       long start = parts.step().timeAt(part).orElseThrow().toEpochSecond(ZoneOffset.UTC);
-      if (chance < CHANCE || step.indexOf((double) start) != step.indexOf(time)) {
+      if (chance < CHANCE || !within.test((double) start)) {
         return chance < CHANCE;
       }
       chance *= parts.empty().get(Math.floorMod(part, parts.empty().size()));

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.detection.Shares;
+import io.trainyard.data.forecast.holiday.Holidays;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,11 @@ import java.util.stream.DoubleStream;
  * @param own the rows at the step that their times have
  */
 record ReadingDetection(
-    Observations rows, SeriesGrid own, LabelNameMeaning name, ReadingOptions asked) {
+    Observations rows,
+    RowOrder order,
+    SeriesGrid own,
+    LabelNameMeaning name,
+    ReadingOptions asked) {
   /** A level changes by less than this share from row to row. */
   private static final double SMOOTH = 0.03;
 
@@ -47,7 +52,9 @@ record ReadingDetection(
 
   SeriesReading reading(SeriesGrid grid) {
     Combine combine = combine();
-    boolean gathered = events() || asked.combine() != null || !grid.step().equals(own.step());
+    boolean hasLast = combine == Combine.LAST && own.steps(values -> values > 1) > 0;
+    boolean gathered =
+        events() || hasLast || asked.combine() != null || !grid.step().equals(own.step());
     boolean adds = combine.addsUp() && asked.missing() != Missing.UNKNOWN;
     List<Series> series = own.series(Combine.MEAN);
     boolean zero = adds && (events() || combine == Combine.COUNT || hideZeros(series));
@@ -58,7 +65,9 @@ record ReadingDetection(
         gathered,
         adds ? ClosedTimes.find(grid.series(Combine.COUNT), grid.step()) : null,
         gathered ? PartialPeriods.parts(rows, own.step(), grid.step()) : null,
-        null);
+        null,
+        gathered ? LastPeriod.stored(grid, order) : null,
+        asked.holidays() == null ? null : Holidays.EDITION);
   }
 
   /** For a longer step than the rows have: four or five weeks in a month, or days of no value. */
@@ -74,17 +83,8 @@ record ReadingDetection(
 
   private Combine combine() {
     return Optional.ofNullable(asked.combine())
-        .or(() -> isStockOfItems() ? Optional.of(Combine.SUM) : name.combine())
+        .or(() -> order.running() ? Optional.of(Combine.LAST) : name.combine())
         .orElseGet(() -> isLevel() ? Combine.MEAN : Combine.SUM);
-  }
-
-  /** The same number of rows at each time are those of several items, not a log of one. */
-  private boolean isStockOfItems() {
-    return name == LabelNameMeaning.STOCK
-        && asked.every() == null
-        && events()
-        && !own.rowsVary()
-        && PartialPeriods.parts(rows, own.step(), own.step()) == null;
   }
 
   /** Measurements change little from row to row, or are often negative. Refunds are rarer. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.function.UnaryOperator;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,42 +25,64 @@ import org.jspecify.annotations.Nullable;
  */
 record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable String begun) {
 
-  /** {@code withPast} puts the history of a model in front of a series. */
   static ResampledSeries of(
-      SeriesGrid grid, SeriesReading reading, int horizon, UnaryOperator<Series> withPast) {
+      SeriesGrid grid, SeriesReading reading, int horizon, KnownHistory known) {
     TimeStep step = grid.step();
     DoubleSummaryStatistics times = grid.rows().valueTimes().summaryStatistics();
     PartialPeriods partial = new PartialPeriods(step, reading);
-    boolean begun = times.getCount() > 0 && partial.lacksRows(times.getMin(), -1);
+    boolean begun =
+        times.getCount() > 0 && !grid.rows().joined() && partial.lacksRows(times.getMin(), -1);
     long start = begun ? step.indexOf(times.getMin()) + 1 : grid.start();
     List<Series> all =
         grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
-            .map(one -> withPast.apply(one.from(start)))
+            .map(one -> known.before(one.from(start)))
             .toList();
     boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
     List<Series> whole =
         all.stream().map(one -> one.end() > end ? one.withZeros(time -> false, end) : one).toList();
     return new ResampledSeries(
-        completed(whole, step, reading, horizon, start),
+        completed(
+            whole,
+            step,
+            reading,
+            ends(whole, step, reading, horizon, known),
+            begun ? start : known.coveredFrom(start)),
         reading.withUnfinished(unfinished ? step.text(end) : null),
         begun ? step.text(start - 1) : null);
   }
 
-  private static List<Series> completed(
-      List<Series> all, TimeStep step, SeriesReading reading, int horizon, long start) {
+  /**
+   * Up to which step each series goes on. For models of 0.3.0, only sums do, unless that is far.
+   */
+  private static ToLongFunction<Series> ends(
+      List<Series> all, TimeStep step, SeriesReading reading, int horizon, KnownHistory known) {
     List<Series> valued = all.stream().filter(Series::hasValue).toList();
     if (valued.isEmpty()) {
-      return all;
+      return Series::end;
     }
     EndedSeries ends = EndedSeries.of(valued, step, reading, horizon);
+    return known.predatesReadings()
+        ? one ->
+            ends.zeros() && ends.end() - one.end() + (known.has(one.id()) ? 0 : 1) < one.length()
+                ? ends.end()
+                : one.end()
+        : ends::endOf;
+  }
+
+  private static List<Series> completed(
+      List<Series> all,
+      TimeStep step,
+      SeriesReading reading,
+      ToLongFunction<Series> ends,
+      long start) {
     Function<Series, LongPredicate> zeros =
         one ->
             ClosedTimes.of(one, step, reading.closed())
                 .negate()
-                .and(time -> ends.zeros() && time >= start);
+                .and(time -> reading.missing() == Missing.ZERO && time >= start);
     return all.stream()
-        .map(one -> one.hasValue() ? one.withZeros(zeros.apply(one), ends.endOf(one)) : one)
+        .map(one -> one.hasValue() ? one.withZeros(zeros.apply(one), ends.applyAsLong(one)) : one)
         .toList();
   }
 

@@ -6,11 +6,13 @@ import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Every;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.forecast.LastRows;
 import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.text.ReadingSentence;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.data.forecast.holiday.Holidays;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,17 +54,23 @@ public final class SeriesPreviews {
             reading.combine(),
             reading.missing(),
             reading.asked().holidays(),
-            reading.unfinished() == null ? reading.asked().keepPartial() : Boolean.FALSE),
+            reading.unfinished() == null ? reading.asked().keepPartial() : Boolean.FALSE,
+            reading.asked().keepFarTimes()),
         model.history().stream()
             .limit(SHOWN_SERIES)
             .map(one -> sample(Series.of(one), model))
-            .toList());
+            .toList(),
+        Holidays.of(model.source()).map(Holidays::regions).orElse(null));
   }
 
   private static List<CodedReason> clauses(ForecastPreparation model, SeriesReading reading) {
     String how = reading.gathered() ? reading.combine().name() : "VALUE";
     List<CodedReason> all = new ArrayList<>();
     all.add(new CodedReason(how, List.of(model.source().label(), model.step().word())));
+    LastRows last = reading.lastRows();
+    if (how.equals("LAST") && last != null && last.newestFirst()) {
+      all.add(new CodedReason("NEWEST_FIRST", List.of()));
+    }
     if (reading.closed() != null && !reading.closed().isEmpty()) {
       addClosed(all, model.step(), Set.copyOf(reading.closed()));
     }
@@ -81,8 +89,7 @@ public final class SeriesPreviews {
     }
     Optional.ofNullable(reading.unfinished())
         .ifPresent(time -> all.add(new CodedReason("UNFINISHED", List.of(time))));
-    Optional.ofNullable(reading.asked().holidays())
-        .ifPresent(code -> all.add(new CodedReason("HOLIDAYS", List.of(code))));
+    Holidays.of(model.source()).ifPresent(days -> all.addAll(days.clauses()));
     return all;
   }
 

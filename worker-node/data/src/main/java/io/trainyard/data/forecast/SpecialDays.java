@@ -7,6 +7,7 @@ import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.forecast.DayDeviations.Day;
 import io.trainyard.data.forecast.DayDeviations.Proof;
+import io.trainyard.data.forecast.holiday.Holidays;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.NamingNotes;
 import java.time.LocalDate;
@@ -69,19 +70,15 @@ public final class SpecialDays {
     boolean amounts =
         !Shares.exceeds(past.known().filter(value -> value < 0).count(), past.length(), 2);
     if (source.reading() != null && DayDeviations.week(step) > 0 && amounts) {
-      special.learn(new DayDeviations(past, step), source.holidays());
+      special.learn(new DayDeviations(past, step), Holidays.of(source).orElse(null));
     }
     return special;
   }
 
   /** Throws INVALID_DATASET if the holidays that were asked for cannot be used. */
   static void checkHolidays(ForecastSource source, TimeStep step) {
-    String country = source.holidays();
-    if (country != null) {
-      PublicHolidays.of(country);
-      if (DayDeviations.week(step) == 0) {
-        throw DatasetErrors.invalidOption("holidays", ReasonCode.FORECAST_HOLIDAYS_NEED_DAYS);
-      }
+    if (Holidays.of(source).isPresent() && DayDeviations.week(step) == 0) {
+      throw DatasetErrors.invalidOption("holidays", ReasonCode.FORECAST_HOLIDAYS_NEED_DAYS);
     }
   }
 
@@ -99,8 +96,7 @@ public final class SpecialDays {
   }
 
   /** The first rule that has a factor for a day decides, and the later ones do not see that day. */
-  private void learn(DayDeviations past, @Nullable String country) {
-    PublicHolidays holidays = country == null ? null : PublicHolidays.of(country);
+  private void learn(DayDeviations past, @Nullable Holidays holidays) {
     if (holidays != null) {
       learn(past, MILD, holidays::nameOf);
     }
@@ -137,7 +133,7 @@ public final class SpecialDays {
   }
 
   /** A holiday that the history lacks is like the others. */
-  private void learnUnseen(DayDeviations past, PublicHolidays holidays) {
+  private void learnUnseen(DayDeviations past, Holidays holidays) {
     List<Day> seen =
         past.days().stream().filter(day -> holidays.nameOf(day.date()) != null).toList();
     Set<String> names =

@@ -152,7 +152,8 @@ class ForecastTimesTest extends ForecastFixture {
     ParsedDataset dataset = read(days(40).replace("2024-01-20", year + "-01-20"));
 
     assertThat(first(model(dataset)).length()).isEqualTo(40);
-    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_ROWS_SKIPPED.sentence(1, "date"));
+    assertThat(dataset.warnings())
+        .contains(ImportNote.FORECAST_FAR_TIMES.sentence(year + "-01-20"));
   }
 
   @Test

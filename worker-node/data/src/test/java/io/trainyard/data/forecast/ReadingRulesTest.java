@@ -43,6 +43,13 @@ class ReadingRulesTest extends ReadingFixture {
     "UNRATE, MEAN, 4",
     "load%, MEAN, 4",
     "stock, LAST, 6",
+    "total_balance, LAST, 6",
+    "BalanceAmount, LAST, 6",
+    "Gesamtbestand, LAST, 6",
+    "running total, LAST, 6",
+    "cumulative_sales, LAST, 6",
+    "stock_sold, SUM, 80",
+    "balance change, SUM, 80",
     "Lagerbestand, LAST, 6",
     "stock_level, LAST, 6",
     "stock_price, MEAN, 4"
@@ -56,10 +63,11 @@ class ReadingRulesTest extends ReadingFixture {
   }
 
   @Test
-  void theStocksOfSeveralItemsAtOneTimeAreAddedUp() throws IOException {
+  void theStocksOfSeveralItemsAtOneTimeAreAddedUpOnlyOnRequest() throws IOException {
     String table = lines("date,stock", 60, i -> MONDAY.plusDays(i / 2) + "," + (10 + i % 2));
 
-    assertThat(first(model(table, "horizon=1")).values()).containsOnly(21);
+    assertThat(first(model(table, "horizon=1")).values()).containsOnly(11);
+    assertThat(first(model(table, "combine=sum")).values()).containsOnly(21);
   }
 
   @Test

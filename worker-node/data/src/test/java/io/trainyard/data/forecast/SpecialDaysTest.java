@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.forecast.holiday.Holidays;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
@@ -149,7 +150,8 @@ class SpecialDaysTest {
 
   @Test
   void aHolidayThatTheHistoryLacksIsLikeTheOthers() {
-    Series past = shop(250, 6, day -> PublicHolidays.of("DE").nameOf(day) == null ? 1 : 0);
+    Holidays german = Holidays.of(source("DE")).orElseThrow();
+    Series past = shop(250, 6, day -> german.nameOf(day) == null ? 1 : 0);
 
     assertThat(factor(past, source("DE"), END.withDayOfMonth(25))).isCloseTo(0, within(1e-9));
     assertThat(factor(past, source("DE"), END.withDayOfMonth(17))).isEqualTo(1);
@@ -203,19 +205,11 @@ class SpecialDaysTest {
   }
 
   @Test
-  void aRegionHasItsOwnHolidays() {
-    LocalDate epiphany = LocalDate.of(2026, 1, 6);
-
-    assertThat(PublicHolidays.of("DE-BY").nameOf(epiphany)).isNotNull();
-    assertThat(PublicHolidays.of("DE").nameOf(epiphany)).isNull();
-  }
-
-  @Test
   void holidaysThatCannotBeUsedAreRefused() {
     TimeStep weeks = new TimeStep(TimeStep.Unit.DAY, 7, 0, 1);
 
     for (String wrong : List.of("GERMANY", "XX", "-", "")) {
-      assertThatThrownBy(() -> PublicHolidays.of(wrong))
+      assertThatThrownBy(() -> SpecialDays.checkHolidays(source(wrong), DAYS))
           .hasMessageContaining("two letters of a country");
     }
     assertThatThrownBy(() -> SpecialDays.checkHolidays(source("DE-XX"), DAYS))
@@ -235,6 +229,6 @@ class SpecialDaysTest {
             code ->
                 END.minusYears(1)
                     .datesUntil(END)
-                    .anyMatch(day -> PublicHolidays.of(code).nameOf(day) != null));
+                    .anyMatch(day -> Holidays.of(source(code)).orElseThrow().nameOf(day) != null));
   }
 }

@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -119,19 +120,34 @@ public record Exporter(
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
     return IntStream.concat(
             datasets.stream().map(source::manifest).mapToInt(DataKinds::formatOf),
-            runs.stream().mapToInt(Exporter::formatOf))
+            runs.stream().mapToInt(this::formatOf))
         .max()
         .orElseThrow();
   }
 
-  private static int formatOf(Run run) {
+  private int formatOf(Run run) {
     Estimate estimate = run.result() == null ? null : run.result().estimate();
     ForecastSpan span = estimate == null ? null : estimate.span();
+    if (span != null && span.details() != null) {
+      return formatOfForecast(Objects.requireNonNull(run.datasetId()));
+    }
     // Older versions refuse the unknown fields in the model's assessment.
-    if ((estimate != null && estimate.rare() != null) || (span != null && span.details() != null)) {
+    if (estimate != null && estimate.rare() != null) {
       return 4;
     }
     return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
+  }
+
+  /** The model holds the preparation of its dataset. If that is removed, it may have any field. */
+  private int formatOfForecast(String datasetId) {
+    try {
+      return Math.max(4, DataKinds.formatOf(source.manifest(datasetId)));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
+        throw e;
+      }
+      return 5;
+    }
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

@@ -97,6 +97,24 @@ class ExportFormatTest {
   }
 
   @Test
+  void aForecastWithTheCorrectedCalendarsNeedsFormat5() throws IOException {
+    SeriesReading reading =
+        new SeriesReading(
+            new ReadingOptions(null, null, null, "JP", null),
+            ReadingOptions.Combine.SUM,
+            ReadingOptions.Missing.ZERO,
+            false,
+            null,
+            null,
+            null,
+            null,
+            2);
+    store("japan", DatasetKind.FORECAST.key(), forecast(reading), 1);
+
+    assertThat(formatOf("japan")).isEqualTo(5);
+  }
+
+  @Test
   void aVerdictAboutARareClassNeedsFormat4() throws IOException {
     clusters.addSucceededRun(TwoClusters.RUN, null);
     Estimate rare =

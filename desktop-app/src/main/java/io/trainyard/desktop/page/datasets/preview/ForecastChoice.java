@@ -85,7 +85,8 @@ public final class ForecastChoice {
               "combine",
               "missing",
               "holidays",
-              "keepPartial")
+              "keepPartial",
+              "keepFarTimes")
           .forEach(fields::remove);
     }
     return UploadOptions.of(fields);

@@ -8,6 +8,7 @@ import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.forecast.SeriesPreview.Sample;
 import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.internal.text.HolidayOption;
 import io.trainyard.contract.internal.text.ReadingSentence;
 import io.trainyard.desktop.chart.ForecastPlot;
 import io.trainyard.desktop.control.ChoiceNames;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
@@ -31,6 +33,7 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,10 @@ final class SeriesCard extends VBox {
   private final FlowPane choices = new FlowPane(12, 8);
   private final Map<ComboBox<String>, Function<ReadingOptions, @Nullable String>> boxes =
       new HashMap<>();
+  private final ComboBox<String> region;
+  private final TextField ownDates = new TextField();
+  private HolidayOption holidays = HolidayOption.of("");
+  private Map<String, String> regions = Map.of();
   private boolean showing;
   private boolean asked;
 
@@ -62,6 +69,16 @@ final class SeriesCard extends VBox {
     addChoice("combine", Combine.values(), ReadingOptions::combine);
     addChoice("missing", Missing.values(), ReadingOptions::missing);
     addCountries();
+    region =
+        add(
+            "region",
+            "derived",
+            code -> regions.getOrDefault(code, code),
+            code -> chooseCalendar(code.isEmpty() ? holidays.country() : code));
+    region.setPrefWidth(COUNTRY_WIDTH);
+    boxes.put(
+        region, options -> regions.containsKey(holidays.calendar()) ? holidays.calendar() : "");
+    addOwnDates();
     Label name = LabelFactory.muted(texts.get("result.forecast.series"));
     name.setLabelFor(sample);
     name.setMinWidth(USE_PREF_SIZE);
@@ -74,7 +91,7 @@ final class SeriesCard extends VBox {
             choices,
             keepPartial,
             refusal);
-    Nodes.collapseIfHidden(this, name, sample, keepPartial, refusal);
+    Nodes.collapseIfHidden(this, name, sample, keepPartial, refusal, region.getParent());
     getStyleClass().add("card");
     setMinHeight(USE_PREF_SIZE);
     viewModel.upload().addListener((o, before, now) -> show());
@@ -111,42 +128,81 @@ final class SeriesCard extends VBox {
 
   private void addChoice(
       String field, Enum<?>[] values, Function<ReadingOptions, @Nullable Enum<?>> chosen) {
-    ComboBox<String> box = add(field, word -> texts.get("datasets.series." + field + "." + word));
+    ComboBox<String> box =
+        add(
+            field,
+            "derived",
+            word -> texts.get("datasets.series." + field + "." + word),
+            word -> choose(field, word));
     Stream.of(values).map(ReadingOptions::word).forEach(box.getItems()::add);
     boxes.put(box, options -> ReadingOptions.word(chosen.apply(options)));
   }
 
   private void addCountries() {
     Function<String, String> name = code -> new Locale("", code).getDisplayCountry(texts.locale());
-    ComboBox<String> box = add("holidays", name);
+    ComboBox<String> box = add("holidays", "none", name, this::chooseCalendar);
     Stream.of(Locale.getISOCountries())
         .sorted(Comparator.comparing(name, Collator.getInstance(texts.locale())))
         .forEach(box.getItems()::add);
     box.setPrefWidth(COUNTRY_WIDTH);
-    boxes.put(box, ReadingOptions::holidays);
+    boxes.put(box, options -> holidays.country());
+  }
+
+  private void chooseCalendar(String code) {
+    choose("holidays", new HolidayOption(code, holidays.dates()).text());
+  }
+
+  private void addOwnDates() {
+    ownDates.setPromptText(texts.get("datasets.series.ownDates.example"));
+    ownDates.setPrefWidth(2 * COUNTRY_WIDTH);
+    ownDates.setOnAction(
+        event -> {
+          event.consume();
+          chooseDates();
+        });
+    ownDates
+        .focusedProperty()
+        .addListener(
+            (o, before, now) -> {
+              if (!now) {
+                chooseDates();
+              }
+            });
+    addLabelled("ownDates", ownDates);
+  }
+
+  private void chooseDates() {
+    HolidayOption typed = HolidayOption.of(holidays.calendar() + "," + ownDates.getText());
+    if (!typed.equals(holidays) && !viewModel.busy().get()) {
+      choose("holidays", typed.text());
+    }
   }
 
   /** The first entry is empty, and takes the option back. */
-  private ComboBox<String> add(String field, Function<String, String> names) {
+  private ComboBox<String> add(
+      String field, String empty, Function<String, String> names, Consumer<String> action) {
     ComboBox<String> box = new ComboBox<>(FXCollections.observableArrayList(""));
-    String none =
-        texts.get(field.equals("holidays") ? "datasets.series.none" : "datasets.series.derived");
-    Label name = LabelFactory.caption(texts.get("datasets.series." + field));
-    name.setLabelFor(box);
-    box.setId(field);
-    box.setAccessibleText(name.getText());
+    String none = texts.get("datasets.series." + empty);
     box.setConverter(new ChoiceNames<>(value -> value.isEmpty() ? none : names.apply(value)));
-    box.valueProperty().addListener((o, before, now) -> chosenIn(box));
-    box.setOnHidden(event -> chosenIn(box));
-    choices.getChildren().add(new VBox(4, name, box));
+    box.valueProperty().addListener((o, before, now) -> chosenIn(box, action));
+    box.setOnHidden(event -> chosenIn(box, action));
+    addLabelled(field, box);
     return box;
   }
 
+  private void addLabelled(String field, Node control) {
+    Label name = LabelFactory.caption(texts.get("datasets.series." + field));
+    name.setLabelFor(control);
+    control.setId(field);
+    control.setAccessibleText(name.getText());
+    choices.getChildren().add(new VBox(4, name, control));
+  }
+
   /** The arrow keys pass many entries of an open list, and only the last one is meant. */
-  private void chosenIn(ComboBox<String> box) {
+  private void chosenIn(ComboBox<String> box, Consumer<String> action) {
     if (!showing && !box.isShowing() && !box.getValue().equals(box.getUserData())) {
       box.setUserData(box.getValue());
-      choose(box.getId(), box.getValue());
+      action.accept(box.getValue());
     }
   }
 
@@ -162,6 +218,21 @@ final class SeriesCard extends VBox {
     asked &= error.isEmpty();
   }
 
+  /** Refused dates stay in their field, to be corrected. */
+  private void showHolidays(SeriesPreview series) {
+    List<String> before = holidays.dates();
+    holidays = HolidayOption.of(Objects.requireNonNullElse(series.chosen().holidays(), ""));
+    if (!holidays.dates().equals(before)) {
+      ownDates.setText(String.join(", ", holidays.dates()));
+    }
+    regions = Objects.requireNonNullElse(series.regions(), Map.of());
+    List<String> codes = Stream.concat(Stream.of(""), regions.keySet().stream()).toList();
+    if (!region.getItems().equals(codes)) {
+      region.getItems().setAll(codes);
+    }
+    region.getParent().setVisible(!regions.isEmpty());
+  }
+
   private void show() {
     SeriesPreview series = viewModel.upload().get().map(one -> one.preview().series()).orElse(null);
     setVisible(series != null);
@@ -175,6 +246,7 @@ final class SeriesCard extends VBox {
       sample.getSelectionModel().selectFirst();
     }
     sample.setVisible(series.samples().size() > 1);
+    showHolidays(series);
     boxes.forEach(
         (box, chosen) -> {
           box.setValue(Objects.requireNonNullElse(chosen.apply(series.chosen()), ""));

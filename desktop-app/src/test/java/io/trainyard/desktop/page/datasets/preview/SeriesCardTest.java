@@ -25,12 +25,15 @@ import io.trainyard.desktop.theme.Theme;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,19 +69,25 @@ class SeriesCardTest {
   }
 
   private SeriesCard card() throws IOException {
+    return card(null, Map.of());
+  }
+
+  private SeriesCard card(@Nullable String holidays, Map<String, String> regions)
+      throws IOException {
     ReadingOptions chosen =
         new ReadingOptions(
             ReadingOptions.Every.DAY,
             ReadingOptions.Combine.SUM,
             ReadingOptions.Missing.ZERO,
-            null,
+            holidays,
             false);
     SeriesPreview series =
         new SeriesPreview(
             "",
             List.of(new CodedReason("SUM", List.of("fare", "day"))),
             chosen,
-            List.of(new SeriesPreview.Sample("fare", List.of("2024-01-01"), List.of(1.0))));
+            List.of(new SeriesPreview.Sample("fare", List.of("2024-01-01"), List.of(1.0))),
+            regions);
     viewModel.show(with(Map.of("series", series, "horizon", new Horizon(14, "day"))));
     return new SeriesCard(viewModel, GERMAN, new ActiveTheme(Theme.DARK));
   }
@@ -107,6 +116,25 @@ class SeriesCardTest {
 
     assertThat(api.requests).singleElement().asString().contains(field + "=" + value);
     assertThat(api.requests.get(0).contains("horizon=14")).isEqualTo(horizon);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"region, 'GB-SCT,2026-06-15'", "ownDates, 'GB,2026-07-01=Fair'"})
+  void aRegionKeepsTheOwnDatesAndTheseKeepTheCountry(String field, String sent) throws Exception {
+    WindowThread.get(
+        () -> {
+          Node control = card("GB,2026-06-15", Map.of("GB-SCT", "Scotland")).lookup("#" + field);
+          if (control instanceof ComboBox<?> box) {
+            box.getSelectionModel().selectLast();
+          } else {
+            ((TextField) control).setText("2026-07-01=Fair");
+            control.fireEvent(new ActionEvent());
+          }
+          tasks.doAll();
+          return control;
+        });
+
+    assertThat(api.requests).singleElement().asString().contains("holidays=" + sent);
   }
 
   @Test

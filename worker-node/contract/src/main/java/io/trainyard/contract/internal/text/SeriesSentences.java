@@ -76,9 +76,11 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
   public String range(PredictedNumber number) {
     double width = number.high() - number.low();
     int decimals = width > 0 ? 1 - (int) Math.floor(Math.log10(width)) : 0;
+    // A wide range must not round the total away from the sum of its steps.
+    int own = Math.min(0, 1 - (int) Math.log10(Math.max(1, Math.abs(number.value()))));
     return sentences.get(
         "series.range",
-        rounded(number.value(), decimals, RoundingMode.HALF_UP),
+        rounded(number.value(), Math.max(decimals, own), RoundingMode.HALF_UP),
         rounded(number.low(), decimals, RoundingMode.FLOOR),
         rounded(number.high(), decimals, RoundingMode.CEILING));
   }

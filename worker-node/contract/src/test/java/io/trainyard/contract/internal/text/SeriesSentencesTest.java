@@ -16,6 +16,12 @@ class SeriesSentencesTest {
           "north", 121.4, 180.2, 0.0912, new PredictedNumber(18_634.2, 17_211.5, 20_056.9));
 
   @Test
+  void aWideRangeDoesNotRoundTheTotalAway() {
+    assertThat(SeriesSentences.PLAIN.range(new PredictedNumber(91.3, 0, 220_000)))
+        .isEqualTo("91 (0 to 220,000)");
+  }
+
+  @Test
   void aSeriesHasItsErrorAndItsTotalInBothLanguages() {
     SeriesSentences german =
         new SeriesSentences(Sentences.forWindow(Locale.GERMAN), Locale.GERMANY);

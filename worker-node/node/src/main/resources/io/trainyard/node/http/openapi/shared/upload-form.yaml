@@ -115,7 +115,12 @@ multipart/form-data:
       holidays:
         type: string
         description: >-
-          For a forecast: the country whose public holidays count, such as `DE`.
+          For a forecast: the holidays of a country or region, own dates, or both, such as `US` or
+          `GB-SCT,2025-06-16=Fair,2026-06-15=Fair`. `DATE=none` removes one.
+      keepFarTimes:
+        type: string
+        description: >-
+          For a forecast: `true` keeps the rows whose time is far from all others.
       keepPartial:
         type: string
         description: >-
