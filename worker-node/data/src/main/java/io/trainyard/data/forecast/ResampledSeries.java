@@ -33,9 +33,11 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     boolean begun =
         times.getCount() > 0 && !grid.rows().joined() && partial.lacksRows(times.getMin(), -1);
     long start = begun ? step.indexOf(times.getMin()) + 1 : grid.start();
+    // For models of 0.3.0, a step without a newer row is 0 even where the history has a value.
+    boolean overwrites = known.predatesReadings() && reading.missing() == Missing.ZERO;
     List<Series> all =
         grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
-            .map(one -> known.before(one.from(start)))
+            .map(one -> known.before(one.withZeros(time -> overwrites, one.end()).from(start)))
             .toList();
     boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
