@@ -1,7 +1,7 @@
 """The files that exports.py measures on, as shops and agencies give them out.
 
-They were picked by their descriptions and first lines, and are only for reporting: none of them may
-choose a default. Each address names a commit of a public copy.
+They were picked by their descriptions and first lines, and are only for reporting. Only rossmann
+has shaped a default, that of closed days. Each address names a commit of a public copy.
 """
 
 import urllib.parse
