@@ -50,6 +50,11 @@ public final class ClusterClient {
     return calls.json(Call.of(Route.LEFTOVERS).within(AUDIT), Leftovers.class);
   }
 
+  /** Quickly counts only the leftovers that point to lost records: models and datasets. */
+  public Leftovers unlisted() {
+    return calls.json(Call.of(Route.LEFTOVERS).query("unlisted", true), Leftovers.class);
+  }
+
   /** Registers the models and datasets among the leftovers. */
   public RecoveryReport recover() {
     return calls.json(Call.of(Route.LEFTOVERS_RECOVER).within(AUDIT), RecoveryReport.class);

@@ -58,6 +58,11 @@ public interface Stores extends AutoCloseable {
     return () -> {};
   }
 
+  /** The names of files beside the data that may hold records which it lacks. */
+  default List<String> otherDatabases() {
+    return List.of();
+  }
+
   /** For {@link Health#mode}; nothing may depend on it but descriptions. */
   @Nullable String mode();
 

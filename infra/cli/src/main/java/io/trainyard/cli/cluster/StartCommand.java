@@ -23,6 +23,7 @@ public final class StartCommand extends ProcessCommand {
       LocalClusterStatus ready =
           new LocalClusterStartup(console).awaitReady(cluster.local().options());
       new LocalClusterStatusPrinter(console).print(ready, !ready.wasStartedByThisProcess());
+      new UnlistedDataNotice(console).print(ready);
     }
     return ExitCode.OK;
   }

@@ -5,6 +5,7 @@ import io.trainyard.cli.Console;
 import io.trainyard.cli.LocalClusterAccess;
 import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerList;
@@ -14,6 +15,7 @@ import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -72,11 +74,14 @@ public final class StatusCommand extends ProcessCommand {
     return status.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private void print(LocalClusterStatus status, MasterReport report) {
+  private void print(LocalClusterStatus status, MasterReport report) throws IOException {
     boolean well = report.cluster().overallState() == Health.State.UP;
     new LocalClusterStatusPrinter(console, service -> report.state(status, service))
         .print(status, well ? "running" : "running with problems");
     report.activities().forEach(console::print);
+    if (well) {
+      new UnlistedDataNotice(console).print(status);
+    }
   }
 
   /** The master, or the way to it from a computer that has joined the cluster of another one. */
@@ -108,6 +113,9 @@ public final class StatusCommand extends ProcessCommand {
     } else {
       containers.print(found);
       print(health);
+      if (health.filter(now -> now.status() == Health.State.UP).isPresent()) {
+        new UnlistedDataNotice(console).print(new ComposeClusterAccess(console).client());
+      }
     }
     return found.isEmpty() ? ExitCode.SOFTWARE : ExitCode.OK;
   }

@@ -89,6 +89,7 @@ public final class UpCommand extends ProcessCommand {
       // Another command may have started it a moment ago.
       rejectOtherTopology(ready);
     }
+    new UnlistedDataNotice(console).print(ready);
     new LocalClusterStatusPrinter(console).print(ready, found);
     OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
     if (share) {

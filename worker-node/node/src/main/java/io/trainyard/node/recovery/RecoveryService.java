@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds what nothing names, and recovers or deletes it. One call at a time; others wait. */
+/** Finds what nothing names, and recovers or deletes it. Thread-safe. */
 public final class RecoveryService implements Recovery {
   /** A blob may wait so long for the event or the manifest that names it. */
   private static final Duration UNTIL_NAMED = Duration.ofHours(1);
@@ -40,6 +40,9 @@ public final class RecoveryService implements Recovery {
   private final Supplier<Set<String>> blobsOfRuns;
   private final InstantSource clock;
   private final Instant startedAt;
+
+  /** Records are lost between two starts, so a master that misses none need not look again. */
+  private volatile boolean allListed;
 
   /**
    * @param blobsOfRuns waits for the end of the journal, or throws
@@ -65,6 +68,23 @@ public final class RecoveryService implements Recovery {
   public synchronized Leftovers leftovers() {
     List<BlobRecord> found = unnamed(this::isSettled);
     return count(found, manifestsAmong(found), blobs.fragments(settled()), histories(settled()));
+  }
+
+  @Override
+  public Leftovers unlisted() {
+    List<BlobRecord> found =
+        allListed
+            ? List.of()
+            : unnamed(this::isSettled).stream().filter(this::hasLostItsRecord).toList();
+    allListed = found.isEmpty();
+    return count(found, manifestsAmong(found), List.of(), List.of());
+  }
+
+  /** A known run leaves a model if it is cancelled or loses its worker while that is stored. */
+  private boolean hasLostItsRecord(BlobRecord blob) {
+    return blob.kind() == BlobKind.MODEL
+        ? journal.registry().find(runOf(blob)).isEmpty()
+        : new LostDatasets(catalog).manifestIn(blob).isPresent();
   }
 
   @Override

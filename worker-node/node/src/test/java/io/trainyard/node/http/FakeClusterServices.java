@@ -65,6 +65,11 @@ final class FakeClusterServices {
     }
 
     @Override
+    public Leftovers unlisted() {
+      return backend.answer("unlisted", Route.LEFTOVERS, Leftovers.class);
+    }
+
+    @Override
     public RecoveryReport recover() {
       return backend.answer("recover", Route.LEFTOVERS_RECOVER, RecoveryReport.class);
     }

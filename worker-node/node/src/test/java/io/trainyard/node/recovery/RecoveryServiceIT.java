@@ -150,6 +150,20 @@ class RecoveryServiceIT {
   }
 
   @Test
+  void countsAsUnlistedOnlyWhatHasLostItsRecord() throws IOException {
+    Recovery recovery = recoveryAfter(1);
+    assertThat(recovery.unlisted())
+        .extracting(Leftovers::models, Leftovers::datasets, Leftovers::blobs)
+        .containsExactly(1, 1, 2);
+
+    recovery.recover();
+    stores.blobs().put(BlobKind.MODEL, ByteBuffer.wrap(SmallModel.file(2)), Map.of("run", RUN));
+
+    assertThat(recovery.leftovers().models()).isOne();
+    assertThat(recovery.unlisted().exist()).isFalse();
+  }
+
+  @Test
   void removingADatasetSparesTheChunksOfALostOne() throws IOException {
     Set<String> chunks = catalog.blobsOf(add("other", 3));
     assertThat(chunks).containsAnyElementsOf(catalog.blobsOf(dataset));

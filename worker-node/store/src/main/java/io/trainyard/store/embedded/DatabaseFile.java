@@ -9,7 +9,7 @@ import java.util.List;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Examines a database or a copy, also while nodes use it, and never changes it. */
+/** Examines a database or a copy, also while nodes use it, and never changes its content. */
 record DatabaseFile(Path path) {
   static final String JOURNAL = "topic = '" + Topics.JOURNAL.name() + "'";
   private static final int HEADER_BYTES = 100;
@@ -90,6 +90,14 @@ record DatabaseFile(Path path) {
 
   <T> T read(Database.Query<T> query) throws SQLException, IOException {
     try (Sql sql = Sql.readOnly(path)) {
+      return query.run(sql);
+    } catch (SQLiteException e) {
+      if (e.getResultCode() != SQLiteErrorCode.SQLITE_READONLY_ROLLBACK) {
+        throw e;
+      }
+    }
+    // A crash during the change to WAL mode leaves a transaction that only a writer can roll back.
+    try (Sql sql = new Sql(path)) {
       return query.run(sql);
     }
   }

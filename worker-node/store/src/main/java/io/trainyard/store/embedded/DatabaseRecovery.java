@@ -56,7 +56,7 @@ public final class DatabaseRecovery {
       return report(State.INTACT, "is created at the next start");
     } else if (!database.isIntact()) {
       return report(State.BROKEN, "is damaged");
-    } else if (newerCopy().isPresent()) {
+    } else if (newerCopy(database).isPresent()) {
       return report(State.OUTDATED, "is older than its automatic copy");
     }
     return hasUnknownFiles()
@@ -80,10 +80,10 @@ public final class DatabaseRecovery {
         .containsAll(files);
   }
 
-  private Optional<Path> newerCopy() throws SQLException, IOException {
+  private Optional<Path> newerCopy(DatabaseFile than) throws SQLException, IOException {
     for (Path path : folder.copies()) {
       DatabaseFile copy = new DatabaseFile(path);
-      if (copy.continues(database) && !database.continues(copy) && copy.isIntact()) {
+      if (copy.continues(than) && !than.continues(copy) && copy.isIntact()) {
         return Optional.of(path);
       }
     }
@@ -100,7 +100,7 @@ public final class DatabaseRecovery {
       String result =
           writeCopy(
               found.state() == State.OUTDATED
-                  ? List.of(ofCopy(newerCopy().orElseThrow()))
+                  ? List.of(ofCopy(newerCopy(database).orElseThrow()))
                   : sources());
       return new DatabaseReport(
           State.INTACT, found.text() + ". " + result + install(folder.copies().get(0)));
@@ -124,7 +124,8 @@ public final class DatabaseRecovery {
       sources.add(new Source(own, null, read + ", but no metrics and logs"));
     }
     for (Path copy : copies) {
-      sources.add(ofCopy(copy));
+      // The latest copy may be that of an older database which was put back.
+      sources.add(ofCopy(newerCopy(new DatabaseFile(copy)).orElse(copy)));
     }
     return sources;
   }

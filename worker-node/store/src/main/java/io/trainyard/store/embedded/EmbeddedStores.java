@@ -14,7 +14,9 @@ import io.trainyard.store.log.RecordLog;
 import io.trainyard.store.table.DatasetTable;
 import io.trainyard.store.table.RunHistory;
 import io.trainyard.store.table.TokenStore;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -138,6 +140,17 @@ public final class EmbeddedStores implements Stores {
   public Runnable backup() {
     keepsCopies = true;
     return copies::copyIfDue;
+  }
+
+  @Override
+  public List<String> otherDatabases() {
+    try {
+      return folder.otherDatabases().stream()
+          .map(file -> folder.root().relativize(file).toString())
+          .toList();
+    } catch (SQLException | IOException e) {
+      throw StorageFailure.of(folder.database(), e);
+    }
   }
 
   @Override

@@ -51,7 +51,6 @@ final class StorageFailure {
     return switch (primaryCode(sqlite)) {
       case SQLITE_FULL -> "the disk is full";
       case SQLITE_BUSY -> "another process has locked the database";
-
       default -> "" + cause.getMessage();
     };
   }

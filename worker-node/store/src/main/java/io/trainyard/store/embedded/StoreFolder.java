@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
 /** The files of the embedded mode. */
 record StoreFolder(Path root) {
   private static final String COPY = "trainyard-\\d{9}\\.db";
+  private static final String SET_ASIDE =
+      "replaced-.*|(?!trainyard\\.db(-wal|-shm)?$).*(trainyard|\\.db).*";
 
   Path database() {
     return root.resolve("trainyard.db");
@@ -45,6 +48,25 @@ record StoreFolder(Path root) {
             .map(file -> Long.parseLong(file.getFileName().toString().replaceAll("\\D", "")))
             .orElse(0L);
     return copiesFolder().resolve(String.format(Locale.ROOT, "trainyard-%09d.db", last + 1));
+  }
+
+  /**
+   * What a recovery or the user has set aside, and the copies that the journal does not continue.
+   */
+  List<Path> otherDatabases() throws IOException, SQLException {
+    List<Path> others = new ArrayList<>();
+    try (Stream<Path> files = Files.list(root)) {
+      files
+          .filter(file -> file.getFileName().toString().matches(SET_ASIDE))
+          .sorted()
+          .forEach(others::add);
+    }
+    for (Path copy : copies()) {
+      if (!new DatabaseFile(database()).continues(new DatabaseFile(copy))) {
+        others.add(copy);
+      }
+    }
+    return others;
   }
 
   /** Whether other files show that there once was a database. */

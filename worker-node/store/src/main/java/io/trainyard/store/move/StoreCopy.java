@@ -54,6 +54,8 @@ public record StoreCopy(Stores from, Stores to, MoveListener listener) {
       listener.note(
           "Unfinished or damaged blobs without a record are left out: " + fragments + ".");
     }
+    from.otherDatabases()
+        .forEach(name -> listener.note("The earlier database " + name + " is left out."));
     from.blobs().embeddings().rows().chunkIds().forEach(id -> pieces.add(new EmbeddingsPiece(id)));
     from.history().runIds().forEach(id -> pieces.add(new HistoryPiece(id)));
     pieces.add(new TablesPiece());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.cluster.DatabaseReport.State;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobKind;
@@ -12,7 +13,10 @@ import io.trainyard.store.blob.BlobRecognition;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
+import io.trainyard.store.move.MoveListener;
+import io.trainyard.store.move.StoreCopy;
 import io.trainyard.store.testing.Samples;
+import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -21,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -184,6 +189,74 @@ class DatabaseRecoveryTest {
 
     assertThat(events(copy)).containsExactly("a", "b");
     assertThat(events(folder.database())).containsExactly("a", "x", "y", "z");
+  }
+
+  @Test
+  void theCopyOfAnOlderDatabaseYieldsToAnEarlierOneWithMoreEvents() throws Exception {
+    goBackToABackup();
+    try (Stores stores = open()) {
+      stores.backup().run();
+    }
+    Files.delete(folder.database());
+
+    recovery.restore();
+
+    assertThat(events(folder.database())).containsExactly("a", "b");
+  }
+
+  @Test
+  void opensARestoredDatabaseWhoseFirstTransactionWasKilled(@TempDir Path scratch)
+      throws Exception {
+    visit("a", true);
+    Path restored = Files.copy(folder.copies().get(0), scratch.resolve("restored.db"));
+    try (Sql sql = new Sql(restored)) {
+      // Larger than the cache, so that it reaches the file.
+      sql.script("PRAGMA cache_size = 1; BEGIN; INSERT INTO identity VALUES (zeroblob(500000))");
+      for (String ending : List.of("", "-journal")) {
+        Files.write(
+            Path.of(folder.database() + ending), Files.readAllBytes(Path.of(restored + ending)));
+      }
+    }
+
+    visit("b", true);
+
+    assertThat(events(folder.database())).containsExactly("a", "b");
+  }
+
+  /** Any note keeps the source of a move. */
+  private List<String> notesOfMove() throws IOException {
+    List<String> notes = new ArrayList<>();
+    MoveListener listener =
+        new MoveListener() {
+          @Override
+          public void progress(Stage stage, int percent) {}
+
+          @Override
+          public void note(String sentence) {
+            notes.add(sentence);
+          }
+        };
+    try (Stores from = open();
+        TestStores to = TestStores.embedded()) {
+      new StoreCopy(from, to.stores(), listener).run();
+      assertThat(to.stores().blobs().all()).hasSize(2);
+    }
+    return notes;
+  }
+
+  @Test
+  void aMoveTakesFilesWithoutARecordAndNamesTheDatabasesThatItLeaves() throws Exception {
+    goBackToABackup();
+    assertThat(notesOfMove()).singleElement().asString().contains("trainyard-000000002.db");
+
+    Path aside = Path.of(recovery.restore().text().replaceFirst(".* stay in ", ""));
+    assertThat(notesOfMove()).singleElement().asString().contains("replaced-");
+
+    aside = Files.move(aside, folder.root().resolve("trainyard.db.bak"));
+    assertThat(notesOfMove()).singleElement().asString().contains("trainyard.db.bak");
+
+    PatientFiles.deleteTree(aside);
+    assertThat(notesOfMove()).isEmpty();
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaClientSettings;
+import io.trainyard.contract.cluster.Leftovers;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
@@ -30,8 +31,7 @@ public record ClusterRoutes(
     handlers
         .onExecutor(Route.CLUSTER, executors.healthChecks(), this::cluster)
         .onExecutor(Route.CLUSTER_AUDIT, executors.transfers(), this::audit)
-        .onExecutor(
-            Route.LEFTOVERS, executors.transfers(), request -> services.recovery().leftovers())
+        .onExecutor(Route.LEFTOVERS, executors.transfers(), this::leftovers)
         .onExecutor(
             Route.LEFTOVERS_RECOVER,
             executors.transfers(),
@@ -46,6 +46,12 @@ public record ClusterRoutes(
   private RouteResponse reportExit(RouteRequest request) {
     services.workers().reportExit(request.pathParameter("worker"), request.json(WorkerExit.class));
     return RouteResponse.noContent();
+  }
+
+  private Leftovers leftovers(RouteRequest request) {
+    return request.booleanParameter("unlisted")
+        ? services.recovery().unlisted()
+        : services.recovery().leftovers();
   }
 
   private AuditReport audit(RouteRequest request) {

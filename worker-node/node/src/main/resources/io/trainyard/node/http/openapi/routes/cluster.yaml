@@ -39,6 +39,12 @@ routes:
     description: >-
       Counts the stored data that no run or dataset names and that nobody has deleted, as after the
       loss of the journal. The cluster keeps it.
+    query:
+      - name: unlisted
+        description: Counts only the models of unknown runs and the manifests of datasets, which is quick.
+        schema:
+          type: boolean
+          default: false
     errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
 
   LEFTOVERS_RECOVER:
