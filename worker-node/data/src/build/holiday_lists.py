@@ -1,6 +1,7 @@
 """Writes the lists that replace Jollyday's outdated calendars. Needs `pip install holidays`.
 
 Stored models depend on these dates, so changed lists need a new Holidays.EDITION beside the old.
+The version of the package is also named in installer/src/notices/inside.json.
 """
 
 import re

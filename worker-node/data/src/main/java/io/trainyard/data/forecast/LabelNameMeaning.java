@@ -16,7 +16,8 @@ enum LabelNameMeaning {
   RUNNING("cumulative|cumulated|running (total|sum)|ytd|kumuliert\\S*"),
   MOVEMENT(
       "sold|(stock|inventory|balance) (changes?|movements?|transfers?|purchases?|sales|received)"),
-  STOCK("(stock|inventory|balance)(?! (price|index))|on hand|\\S*(bestand|kontostand|saldo)"),
+  STOCK("(stock|inventory)(?! (price|index))|on hand|\\S*bestand"),
+  BALANCE("balance(?! (price|index))|\\S*(kontostand|saldo)"),
   TOTAL("(sub|line)?total\\S*|sum|amount|gesamt\\S*|\\S*summe|\\S*betrag"),
   LEVEL(
       "(\\S*temp[cf]?|temperatur\\S*|humid\\S*|level|score|rating|index|close"
@@ -48,7 +49,7 @@ enum LabelNameMeaning {
     return switch (this) {
       case MOVEMENT, TOTAL, AMOUNT -> Optional.of(Combine.SUM);
       case AVERAGE, LEVEL -> Optional.of(Combine.MEAN);
-      case RUNNING, STOCK -> Optional.of(Combine.LAST);
+      case RUNNING, STOCK, BALANCE -> Optional.of(Combine.LAST);
       default -> Optional.empty();
     };
   }

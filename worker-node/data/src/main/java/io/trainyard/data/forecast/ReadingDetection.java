@@ -83,8 +83,18 @@ record ReadingDetection(
 
   private Combine combine() {
     return Optional.ofNullable(asked.combine())
-        .or(() -> order.running() ? Optional.of(Combine.LAST) : name.combine())
+        .or(() -> order.running() ? Optional.of(Combine.LAST) : Optional.empty())
+        .or(() -> isStockOfItems() ? Optional.of(Combine.SUM) : name.combine())
         .orElseGet(() -> isLevel() ? Combine.MEAN : Combine.SUM);
+  }
+
+  /** The same number of rows at each time are those of several items, not a log of one. */
+  private boolean isStockOfItems() {
+    return name == LabelNameMeaning.STOCK
+        && asked.every() == null
+        && events()
+        && !own.rowsVary()
+        && PartialPeriods.parts(rows, own.step(), own.step()) == null;
   }
 
   /** Measurements change little from row to row, or are often negative. Refunds are rarer. */

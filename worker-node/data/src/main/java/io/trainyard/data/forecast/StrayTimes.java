@@ -43,15 +43,22 @@ final class StrayTimes {
   /** Tells by its place whether a row is stray. Needs at least one row. */
   static IntPredicate of(Observations rows, boolean dates, KnownHistory known) {
     StrayTimes times = new StrayTimes(rows, known);
-    DoublePredicate far = dates ? times.beyondSpan().or(times.inOtherYear()) : times.beyondSpan();
+    IntPredicate far = times.far(rows, dates);
     // A whole series may lie in another period, unless the model knows better.
     BitSet near = new BitSet();
     List<List<String>> ids = rows.ids();
     IntStream.range(0, ids.size()).filter(i -> known.goesOn(ids.get(i))).forEach(near::set);
-    IntStream.range(0, rows.rows())
-        .filter(row -> !far.test(rows.time(row)))
-        .forEach(row -> near.set(rows.series(row)));
-    return row -> far.test(rows.time(row)) && near.get(rows.series(row));
+    IntStream.range(0, rows.rows()).filter(far.negate()).forEach(row -> near.set(rows.series(row)));
+    return far.and(row -> near.get(rows.series(row)));
+  }
+
+  /** A plan may name a single day that is months ahead. */
+  private IntPredicate far(Observations rows, boolean dates) {
+    DoublePredicate beyond = beyondSpan();
+    DoublePredicate mistyped = dates ? beyond.or(inOtherYear()) : beyond;
+    double middle = sorted[sorted.length / 2];
+    IntPredicate planned = row -> Float.isNaN(rows.value(row)) && rows.time(row) > middle;
+    return row -> (planned.test(row) ? beyond : mistyped).test(rows.time(row));
   }
 
   /** Further from the others than these span. */

@@ -63,11 +63,11 @@ class ReadingRulesTest extends ReadingFixture {
   }
 
   @Test
-  void theStocksOfSeveralItemsAtOneTimeAreAddedUpOnlyOnRequest() throws IOException {
+  void theStocksOfSeveralItemsAtOneTimeAreAddedUp() throws IOException {
     String table = lines("date,stock", 60, i -> MONDAY.plusDays(i / 2) + "," + (10 + i % 2));
 
-    assertThat(first(model(table, "horizon=1")).values()).containsOnly(11);
-    assertThat(first(model(table, "combine=sum")).values()).containsOnly(21);
+    assertThat(first(model(table, "horizon=1")).values()).containsOnly(21);
+    assertThat(first(model(table, "combine=last")).values()).containsOnly(11);
   }
 
   @Test

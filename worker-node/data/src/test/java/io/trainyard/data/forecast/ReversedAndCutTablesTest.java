@@ -133,7 +133,7 @@ class ReversedAndCutTablesTest extends ReadingFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"balance, true", "balance, false", "total, true"})
+  @CsvSource({"balance, true", "balance, false", "total, true", "stock, true"})
   void aStatementGivesTheClosingBalanceOfEachDay(String name, boolean rowsFall) throws IOException {
     IntFunction<List<String>> day =
         n ->

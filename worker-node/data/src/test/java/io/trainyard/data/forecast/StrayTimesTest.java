@@ -60,6 +60,20 @@ class StrayTimesTest extends ReadingFixture {
   }
 
   @Test
+  void aPlanKeepsASingleDayThatIsFarAhead() throws IOException {
+    String table =
+        daily(
+            "discount,sales",
+            541,
+            i -> i < 500 || i == 540,
+            i -> i < 500 ? i % 9 + "," + (100 + i % 13) : "7,");
+
+    Series series = first(model(table, "label=sales", "horizon=60"));
+
+    assertThat(series.inputAt(0, series.first() + 540)).isEqualTo(7);
+  }
+
+  @Test
   void aFewNewMonthsAreNotFarFromEachOther() throws IOException {
     NewerHistory newer =
         newer(model(months("price", i -> 1)), "month,price\n2025-02,1\n2025-03,2\n2025-06,3\n");

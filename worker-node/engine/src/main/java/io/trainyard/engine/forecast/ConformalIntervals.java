@@ -7,8 +7,10 @@ import io.trainyard.data.forecast.Series;
 import io.trainyard.data.forecast.SpecialDays;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -34,6 +36,9 @@ record ConformalIntervals(ForecastPreparation model) {
   /** A change counts as at most so many typical ones, so that a shock is soon forgotten. */
   private static final double MOST_CHANGE = 5;
 
+  /** A series stood still at an origin if its usual error is so many times larger at its end. */
+  private static final double STILL = 10;
+
   /** Nine in ten normally distributed errors are within so many times their mean size. */
   private static final double NORMAL = 2.06;
 
@@ -43,7 +48,7 @@ record ConformalIntervals(ForecastPreparation model) {
   }
 
   List<Double> measured(List<Backtest> backtests) {
-    List<Miss> errors = backtests.stream().flatMap(this::errors).toList();
+    List<Miss> errors = errors(backtests);
     if (errors.size() < 1 / (1 - HOLDS)) {
       return assumed();
     }
@@ -59,10 +64,30 @@ record ConformalIntervals(ForecastPreparation model) {
 
   private record Miss(int ahead, double size) {}
 
+  /**
+   * During a long pause, the usual error is almost 0, and the first values after it would be off by
+   * billions of it. Such errors count relative to the usual error at the end of the series.
+   */
+  private List<Miss> errors(List<Backtest> backtests) {
+    Set<List<String>> tested =
+        backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
+    Map<List<String>, Double> latest = new HashMap<>();
+    model.history().stream()
+        .filter(one -> tested.contains(one.id()))
+        .forEach(one -> latest.put(one.id(), usualError(Series.of(one))));
+    return backtests.stream()
+        .flatMap(test -> errors(test, latest.getOrDefault(test.past().id(), 0.0)))
+        .toList();
+  }
+
   /** A series may have values at a time that was closed until the origin. */
-  private Stream<Miss> errors(Backtest test) {
-    double[] usual = usualErrors(test.past());
+  private Stream<Miss> errors(Backtest test, double latest) {
+    double then = usualError(test.past());
+    boolean still = latest > STILL * then;
+    double[] usual = usualErrors(test.past(), still ? latest : then);
     return test.judged()
+        // That the pause was forecast exactly would shrink the range after it to nothing.
+        .filter(i -> !still || test.actual()[i] != test.past().valueAt(test.origin() - 1))
         .filter(i -> usual[i] > 0)
         .mapToObj(i -> new Miss(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual[i]));
   }
@@ -74,12 +99,12 @@ record ConformalIntervals(ForecastPreparation model) {
             Collectors.groupingBy(
                 Backtest::origin,
                 TreeMap::new,
-                Collectors.flatMapping(this::errors, Collectors.averagingDouble(Miss::size))));
+                Collectors.flatMapping(
+                    test -> errors(test, 0), Collectors.averagingDouble(Miss::size))));
   }
 
   /** For each step ahead: 0 at a closed time, and more on a special day with larger values. */
-  private double[] usualErrors(Series past) {
-    double usual = usualError(past);
+  private double[] usualErrors(Series past, double usual) {
     LongPredicate closed = ClosedTimes.of(past, model);
     SpecialDays special = SpecialDays.of(past, model.source(), model.step());
     return LongStream.range(past.end(), past.end() + model.horizon())
@@ -138,7 +163,7 @@ record ConformalIntervals(ForecastPreparation model) {
 
   /** How far the range of each step reaches to either side. */
   double[] widths(Series past, List<Double> margins) {
-    double[] widths = usualErrors(past);
+    double[] widths = usualErrors(past, usualError(past));
     Arrays.setAll(widths, i -> margins.get(i) * widths[i]);
     return widths;
   }

@@ -131,6 +131,19 @@ class ShopVerdictTest {
         .toList();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 1", "20, 20", "30, 20"})
+  void afterALongPauseTheRangeHasTheSizeOfTheValues(int open, double least) {
+    Series usual = noisy("a", 900, 100, 5);
+    Series shop = series("a", 900, day -> day < 500 || day >= 900 - open ? usual.valueAt(day) : 0);
+    ConformalIntervals ranges =
+        new ConformalIntervals(model(List.of(shop), ReadingOptions.Combine.SUM));
+
+    double[] widths = ranges.widths(shop, ranges.measured(verdict(shop).backtests()));
+
+    assertThat(widths[HORIZON - 1]).isBetween(least, 300.0);
+  }
+
   @Test
   void theVerdictIsPerDayAndNamesTheWorstSeries() {
     BacktestVerdict verdict = verdict(noisy("large", 300, 1000, 50), noisy("small", 300, 100, 20));
