@@ -22,6 +22,8 @@ for country, categories in CATEGORIES.items():
         name = days.get_list(day)[0].replace(" (estimated)", "")
         name = "Substitute day" if re.search("observed|Substitute", name) else name
         dates.setdefault(name, []).append(str(day))
-    lines = [f"# From the package holidays {holidays.__version__} (MIT), by holiday_lists.py"]
+    lines = [
+        f"# From the package holidays {holidays.__version__} (MIT), by holiday_lists.py"
+    ]
     lines += [f"{name}={' '.join(its)}" for name, its in dates.items()]
     (FOLDER / f"{country}.txt").write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -76,8 +76,8 @@ class HostileExportTest {
   void rejectsANewerFormat() throws IOException {
     ExportIndex newer =
         new ExportIndex(
-            5, "9", "there", index.exportedAt(), index.runs(), List.of(), index.entries());
-    assertRefused(write(newer, Deflater.NO_COMPRESSION), "has format 5, but this Trainyard");
+            99, "9", "there", index.exportedAt(), index.runs(), List.of(), index.entries());
+    assertRefused(write(newer, Deflater.NO_COMPRESSION), "has format 99, but this Trainyard");
   }
 
   @Test
