@@ -134,9 +134,20 @@
     <test.os/>
     <!-- Extra JVM options of a module's tests. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <!-- How long a test waits for a condition. It only ends a test that hangs, so it suits a busy computer. -->
+    <test.patience>PT60S</test.patience>
     <!-- JUnit tags of the tests to run: all but these two groups, which have a profile each. -->
     <test.groups/>
     <test.excludedGroups>long,fault</test.excludedGroups>
+    <!-- What tests print goes into their reports, and each suite has a folder for them. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <test.suite>quick</test.suite>
+    <test.reports>${project.build.directory}/test-reports/${test.suite}</test.reports>
+    <!-- Whether each class gets a line, and not only each module. -->
+    <test.progress>false</test.progress>
+    <!-- A test that is chosen by name is in one module only. TestSummary fails if it is in none. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
 
   <build>
@@ -207,9 +218,15 @@
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
+            <tempDir>surefire-${test.suite}</tempDir>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <reportsDirectory>${test.reports}</reportsDirectory>
+            <printSummary>${test.progress}</printSummary>
+            <systemPropertyVariables>
+              <awaitility.defaultTimeout>${test.patience}</awaitility.defaultTimeout>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- As in a worker: more maths threads make small networks slower. -->
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
@@ -223,14 +240,21 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
+            <tempDir>surefire-${test.suite}</tempDir>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <reportsDirectory>${test.reports}</reportsDirectory>
+            <printSummary>${test.progress}</printSummary>
+            <systemPropertyVariables>
+              <awaitility.defaultTimeout>${test.patience}</awaitility.defaultTimeout>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- As in a worker: more maths threads make small networks slower. -->
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
             </environmentVariables>
             <runOrder>alphabetical</runOrder>
+            <summaryFile>${test.reports}/failsafe-summary.xml</summaryFile>
             <!-- A test JVM stops its services when it exits. On a busy machine this takes more than the default of 30 s. -->
             <forkedProcessExitTimeoutInSeconds>300</forkedProcessExitTimeoutInSeconds>
           </configuration>
@@ -425,29 +449,58 @@
       </build>
     </profile>
     <profile>
-      <!-- Only the tests that take long: whole trainings, lost services, export to another cluster. -->
+      <!-- Only the tests that take long: real services, whole trainings, released clients. -->
       <id>long</id>
       <properties>
+        <test.suite>long</test.suite>
+        <test.progress>true</test.progress>
         <test.groups>long</test.groups>
         <test.excludedGroups>fault</test.excludedGroups>
       </properties>
     </profile>
     <profile>
-      <!-- Only the tests that take minutes each, because they wait for timeouts of minutes. -->
+      <!-- Only the tests that break the running program: docs/contribute/fault-tests.md. -->
       <id>faults</id>
       <properties>
+        <test.suite>faults</test.suite>
+        <test.progress>true</test.progress>
         <test.groups>fault</test.groups>
         <test.excludedGroups>none</test.excludedGroups>
       </properties>
     </profile>
     <profile>
-      <!-- On unless -Dquick: each of these fails the build. -->
-      <id>guards</id>
+      <!-- Tests what an earlier build has left, and changes none of it. So several suites can run side by side. -->
+      <id>built</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>built</name>
         </property>
       </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Each of these fails the build. -->
+      <id>lint</id>
       <build>
         <plugins>
           <plugin>
@@ -510,7 +563,7 @@
                   <rules>
                     <requireJavaVersion>
                       <version>[17,26)</version>
-                      <message>The checks of this build need a JDK 17 to 25; set JAVA_HOME to one, or skip them with -Dquick.</message>
+                      <message>The linters need a JDK 17 to 25; set JAVA_HOME to one.</message>
                     </requireJavaVersion>
                     <requireMavenVersion>
                       <version>[3.8,)</version>

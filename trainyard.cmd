@@ -38,7 +38,7 @@ if exist "%TY_BUILT%" rmdir /s /q "%TY_BUILT%"
 if exist infra\distribution\target\built-* del infra\distribution\target\built-*
 "%JAVA_HOME%\bin\java.exe" .mvn\CompanyNetwork.java "%TY_NETWORK%"
 if not "%errorlevel%"=="0" goto failed
-call .\mvnw.cmd -B -Dquick -Dmaven.test.skip=true --global-settings "%TY_NETWORK%\settings.xml" "-Djavax.net.ssl.trustStore=%TY_NETWORK%\authorities.jks" package 1>&2
+call .\mvnw.cmd -B -Dmaven.test.skip=true --global-settings "%TY_NETWORK%\settings.xml" "-Djavax.net.ssl.trustStore=%TY_NETWORK%\authorities.jks" package 1>&2
 if not "%errorlevel%"=="0" goto failed
 popd
 echo.>"%TY_BUILT%\..\built-%TY_COMMIT%"

@@ -49,7 +49,7 @@ train() {
   grep '^weights of' "$work/$1.errors" >"$work/$1.weights"
 }
 
-[ -d "$jars" ] || fail "Build Trainyard first: ./mvnw -Dquick -DskipTests package"
+[ -d "$jars" ] || fail "Build Trainyard first: ./mvnw -DskipTests package"
 command -v qemu-aarch64-static >/dev/null || { apt-get update -qq && apt-get install -qqy --no-install-recommends qemu-user-static >/dev/null; }
 mkdir -p "$cache"
 [ -d "$cache/system" ] || get_java

@@ -12,12 +12,13 @@ Usage: installer/try-package.sh [OPTION]... PACKAGE.deb
   --older DEB      an older package to upgrade from (default: this one with an older version number)
   --mnist FOLDER   the four MNIST files (default: TRAINYARD_MNIST_DIR; without them this test is skipped)
   --results FOLDER the folder for screenshots and logs (default: installer/target/tried)
+  --core           only install, train in the embedded mode, and remove
   --keep           keep the test system afterwards
 END
 }
 
 here=$(cd "$(dirname "$0")" && pwd)
-mirror='' suite='' base='' older='' mnist=${TRAINYARD_MNIST_DIR:-} results=$here/target/tried keep='' package=''
+mirror='' suite='' base='' older='' mnist=${TRAINYARD_MNIST_DIR:-} results=$here/target/tried keep='' core='' package=''
 while [ $# -gt 0 ]; do
   case $1 in
     --mirror) mirror=$2; shift ;;
@@ -26,6 +27,7 @@ while [ $# -gt 0 ]; do
     --older) older=$2; shift ;;
     --mnist) mnist=$2; shift ;;
     --results) results=$2; shift ;;
+    --core) core=yes ;;
     --keep) keep=yes ;;
     --help) usage; exit 0 ;;
     -*) usage >&2; exit 2 ;;
@@ -96,6 +98,8 @@ make_root() {
   mount --rbind /sys "$root/sys" && mount --make-rslave "$root/sys"
   mount --bind /dev "$root/dev"
   mount -t tmpfs tmpfs "$root/dev/shm"
+  # The system is thrown away, so dpkg need not wait for the disk.
+  echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/throwaway"
   as_root apt-get update >"$results/apt.log"
   as_root useradd --create-home --shell /bin/bash $user
 }
@@ -193,13 +197,23 @@ check_removal() {
   left=$(cd "$root" && find . -xdev \( -path ./home -o -path ./var/lib/dpkg -o -path ./var/cache -o -path ./var/log -o -path ./proc \) -prune \
     -o -iname '*trainyard*' -print)
   [ -z "$left" ] || fail "the removal left $left"
-  [ -z "$(ps -o pid= -p "$(inside | tr '\n' ',')0" 2>/dev/null)" ] || fail "processes still run after the removal"
+  [ -z "$(inside)" ] || fail "processes still run after the removal"
   [ -f "$root/home/$user/.trainyard/token" ] || fail "the removal deleted the user's data"
   echo "Kept: /home/$user/.trainyard, $(du -sh "$root/home/$user/.trainyard" | cut -f 1)"
 }
 
 make_root
 if as_root sh -c 'command -v java'; then fail "the clean system has a Java"; fi
+
+if [ -n "$core" ]; then
+  say "Installing, training offline, and removing"
+  install_deb "$package"
+  cut_network
+  train synthetic trainyard train mlp --epochs 1
+  check_removal
+  say "Everything worked."
+  exit
+fi
 
 say "Installing an older version and starting a cluster"
 [ -n "$older" ] || make_older

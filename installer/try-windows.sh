@@ -112,7 +112,7 @@ build() {
       chmod +x "$jdk/bin/$tool"
     done
   fi
-  ./mvnw -B -ntp -Pinstaller,windows -Djdk="$jdk" -Dquick -Dmaven.test.skip=true package \
+  ./mvnw -B -ntp -Pinstaller,windows -Djdk="$jdk" -Dmaven.test.skip=true package \
     >"$results/build.log" 2>&1 </dev/null || { tail -n 40 "$results/build.log" >&2; fail "the build"; }
   package=$(echo "$sources"/installer/target/packages/*.exe)
   echo "MEASURED: $(($(stat -c %s "$package") / 1000000)) MB: $package"

@@ -25,7 +25,7 @@ jobs:
           cache: maven
       - name: Build
         shell: cmd
-        run: .\mvnw.cmd --batch-mode --no-transfer-progress -Pinstaller -Dquick -Dmaven.test.skip=true package
+        run: .\mvnw.cmd --batch-mode --no-transfer-progress -Pinstaller -Dmaven.test.skip=true package
       - name: Install
         run: |
           $package = Get-Item installer/target/packages/*.exe
@@ -88,7 +88,7 @@ jobs:
           cache: maven
       # The build starts a cluster once, for the class archives. XGBoost needs libomp.
       - run: brew install valkey libomp
-      - run: ./mvnw --batch-mode --no-transfer-progress -Pinstaller -Dquick -Dmaven.test.skip=true package
+      - run: ./mvnw --batch-mode --no-transfer-progress -Pinstaller -Dmaven.test.skip=true package
       - name: Install
         run: |
           hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/disk" installer/target/packages/*.dmg

@@ -35,9 +35,9 @@ jobs:
       # What the README tells users of a Mac to install, besides the JDK.
       - if: runner.os == 'macOS'
         run: brew install valkey libomp
-      - run: ./mvnw --batch-mode --no-transfer-progress verify
+      - run: ./mvnw --batch-mode --no-transfer-progress -Plint verify
       - name: Test the clients and models of released versions
         if: matrix.java == 17
         run: >-
-          ./mvnw --batch-mode --no-transfer-progress -Dquick -Plong verify -Dit.test=ReleasedClientIT,RecordedModelsIT
-          -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+          ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong verify -Dit.test=ReleasedClientIT,RecordedModelsIT
+          -Dtest=none

@@ -406,10 +406,39 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <!-- This is the last module with tests, so it can count those of all. -->
+                <id>test-summary</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <mainClass>io.trainyard.report.TestSummary</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
+                  <arguments>
+                    <argument>${project.basedir}/../..</argument>
+                    <argument>${test.suite}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>built</id>
+      <activation>
+        <property>
+          <name>built</name>
+        </property>
+      </activation>
+      <properties>
+        <unrehearsed>true</unrehearsed>
+      </properties>
     </profile>
     <profile>
       <!-- The installer module creates the class archives with the Java of the package. -->

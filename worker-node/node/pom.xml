@@ -107,6 +107,13 @@
 
   <profiles>
     <profile>
+      <!-- The simulation runs long enough for the optimising compiler. -->
+      <id>long</id>
+      <properties>
+        <test.jit>${test.simd}</test.jit>
+      </properties>
+    </profile>
+    <profile>
       <id>tests</id>
       <activation>
         <property>

@@ -14,6 +14,11 @@
   <name>Trainyard :: store</name>
   <description>Where a node keeps its state: Kafka, Cassandra and Redis, or SQLite and files.</description>
 
+  <properties>
+    <!-- These tests hash gigabytes, which only the optimising compiler does with the processor's instructions for it. -->
+    <test.jit>-XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000</test.jit>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -13,7 +13,7 @@ FROM ${CASSANDRA_IMAGE} AS cassandra
 
 FROM ${JDK_IMAGE} AS build
 WORKDIR /src
-ENV MAVEN="./mvnw -q -B --no-transfer-progress -Dquick -Dmaven.test.skip=true -Dunrehearsed=true -Ddownload.plugin.skip=true -pl worker-node/node -am"
+ENV MAVEN="./mvnw -q -B --no-transfer-progress -Dmaven.test.skip=true -Dunrehearsed=true -Ddownload.plugin.skip=true -pl worker-node/node -am"
 COPY --from=poms /poms .
 RUN $MAVEN package && find . -name target -type d -prune -exec rm -rf {} +
 COPY . .

@@ -24,7 +24,7 @@
     <openssl.sha256>9c1533f1cf784f0e250919c0c9762d0b0e6bc727a79290ffb7cea1ceca1d038c</openssl.sha256>
     <valkey.problem>Its download from ${conda.channel} failed or had a wrong SHA-256.
 To get it, connect to a network, set HTTPS_PROXY, or name a mirror with MAVEN_OPTS=-Dconda.channel=URL.</valkey.problem>
-    <valkey.advice>This build has no Valkey. ${valkey.problem} Then: ./mvnw -Dquick -Dmaven.test.skip=true package
+    <valkey.advice>This build has no Valkey. ${valkey.problem} Then: ./mvnw -Dmaven.test.skip=true package
 Or install Redis or Valkey, which Trainyard then uses. On Debian: sudo apt-get install redis-server</valkey.advice>
     <downloads>${project.build.directory}/conda</downloads>
     <embedded-redis.programs>redis-server-*-linux-arm64</embedded-redis.programs>
@@ -43,6 +43,9 @@ Or install Redis or Valkey, which Trainyard then uses. On Debian: sudo apt-get i
           <name>linux</name>
           <arch>amd64</arch>
         </os>
+        <property>
+          <name>!built</name>
+        </property>
       </activation>
       <build>
         <plugins>

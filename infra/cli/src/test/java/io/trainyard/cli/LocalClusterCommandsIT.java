@@ -102,12 +102,12 @@ class LocalClusterCommandsIT {
 
     processOf(service("redis")).orElseThrow().destroyForcibly();
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(START)
         .until(() -> watcher.out().matches("(?s).*redis RESTARTING.*redis UP\\R.*"));
     assertThat(watching).isNotDone();
     commandSession.run("down");
 
-    assertThat(watching.get(10, TimeUnit.SECONDS)).isZero();
+    assertThat(watching.get(START.toSeconds(), TimeUnit.SECONDS)).isZero();
     assertThat(watcher.out())
         .contains("kafka-1 STOPPING")
         .endsWith("The local cluster has stopped.\n");
@@ -125,7 +125,7 @@ class LocalClusterCommandsIT {
 
     ProcessHandle.of(supervisor).orElseThrow().destroyForcibly();
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(START)
         .until(() -> services.stream().filter(ProcessHandle::isAlive).count() == 1);
     assertThat(frozen.isAlive()).isTrue();
 
@@ -147,7 +147,7 @@ class LocalClusterCommandsIT {
           .startsWith("Port " + port + ", requested for kafka-1, is in use")
           .hasLineCount(1);
     }
-    await().atMost(Duration.ofSeconds(10)).until(() -> processesOf(home).isEmpty());
+    await().atMost(START).until(() -> processesOf(home).isEmpty());
   }
 
   @Test
@@ -161,7 +161,7 @@ class LocalClusterCommandsIT {
     assertThat(commandSession.err())
         .contains("  | ")
         .contains("The local cluster could not start: kafka-1 ended with exit code");
-    await().atMost(Duration.ofSeconds(30)).until(() -> processesOf(home).isEmpty());
+    await().atMost(START).until(() -> processesOf(home).isEmpty());
   }
 
   private void rejectsUnauthorizedRequests() throws Exception {

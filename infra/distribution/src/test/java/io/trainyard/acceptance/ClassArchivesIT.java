@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The program contains class archives, so that the first start is as fast as later ones. */
 @OwnCluster(OwnCluster.SHARED)
+@Tag("long")
 class ClassArchivesIT {
   private static final Path LIB = Path.of("target/trainyard/lib").toAbsolutePath();
 

@@ -15,7 +15,6 @@ public final class ClusterOrder implements ClassOrderer {
           test ->
               test.findAnnotation(OwnCluster.class)
                   .map(OwnCluster::value)
-                  .filter(name -> !name.equals(OwnCluster.NONE))
                   .map(name -> "own " + name)
                   .orElse(""));
 

@@ -19,7 +19,9 @@ class ClusterTrainingIT {
     String dataset = TinyDataset.TABLE.storeIn(cluster, folder);
 
     ShellCommand.Result trained =
-        cluster.succeed("train", "mlp", "--dataset", dataset, "--epochs", "3", "--json");
+        cluster.shell(
+            "target/trainyard/bin/trainyard train mlp --epochs 3 --json --dataset " + dataset);
+    assertThat(trained.exitCode()).as(trained.err()).isZero();
     String run = trained.lastJson().required("runId").asText();
     Map<String, Object> row = Map.of("row", Map.of("colour", "yellow", "weight", 70));
     JsonNode answer = TestCluster.json(cluster.post("/api/v1/models/" + run + "/predict", row));

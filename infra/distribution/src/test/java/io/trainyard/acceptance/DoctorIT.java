@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code trainyard doctor} on this computer, which can run Trainyard. */
 @OwnCluster(OwnCluster.SHARED)
+@Tag("long")
 class DoctorIT {
   private static final Path PROGRAM = Path.of("target/trainyard/bin/trainyard").toAbsolutePath();
 

@@ -8,11 +8,13 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Submissions with the same key create one run, also if they are sent at the same time. */
 @InBothModes
 @OwnCluster(OwnCluster.SHARED)
+@Tag("long")
 class IdempotentSubmitIT {
   private final TestCluster cluster;
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
  */
 @InBothModes
 @OwnCluster(OwnCluster.SHARED)
+@Tag("long")
 class OtherUsersIT {
 
   /**

@@ -14,9 +14,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface OwnCluster {
-  /** Revokes an inherited annotation. */
-  String NONE = "none";
-
   /** The name for classes that use {@link TestCluster#sharedCluster()}. */
   String SHARED = "shared cluster";
 

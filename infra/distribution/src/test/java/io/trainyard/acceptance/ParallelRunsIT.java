@@ -8,10 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two runs that are submitted together train at the same time, one on each worker. */
 @OwnCluster(OwnCluster.SHARED)
+@Tag("long")
 class ParallelRunsIT {
   private final TestCluster cluster = TestCluster.sharedCluster();
 
@@ -25,9 +27,7 @@ class ParallelRunsIT {
         .untilAsserted(() -> assertThat(training()).containsExactlyInAnyOrderElementsOf(runs));
 
     runs.forEach(cluster::cancel);
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .untilAsserted(() -> assertThat(runs).extracting(this::state).containsOnly("CANCELLED"));
+    await().untilAsserted(() -> assertThat(runs).extracting(this::state).containsOnly("CANCELLED"));
   }
 
   private String submit() {

@@ -43,6 +43,7 @@ final class ReleasedClient {
     succeed(folder, List.of("tar", "-xf", archive));
 
     List<String> javac = new ArrayList<>(List.of(jdkTool("javac"), "-d", "classes"));
+    javac.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
     javac.addAll(List.of("-encoding", "UTF-8", "-parameters", "-proc:none"));
     javac.addAll(List.of("-cp", String.join(File.pathSeparator, jars("(jackson|jspecify)-.*"))));
     javac.addAll(sources(folder));

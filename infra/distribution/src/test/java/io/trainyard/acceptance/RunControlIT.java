@@ -59,7 +59,6 @@ class RunControlIT {
   private void cancel(List<String> runs) {
     runs.forEach(cluster::cancel);
     await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () -> assertThat(runs).allMatch(run -> run(run).path("endedAt").isTextual()));
   }
@@ -176,9 +175,7 @@ class RunControlIT {
     ShellCommand.Result remove = cluster.trainyard("worker", "remove", "worker-3");
     assertThat(remove.exitCode()).as("%s%s", remove.out(), remove.err()).isZero();
 
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> assertThat(state(run)).isEqualTo("QUEUED"));
+    await().untilAsserted(() -> assertThat(state(run)).isEqualTo("QUEUED"));
     assertThat(run(run).at("/attempts/0/outcome").asText()).isEqualTo("HANDED_OVER");
     assertThat(run(run).path("losses").asInt()).isZero();
     await()

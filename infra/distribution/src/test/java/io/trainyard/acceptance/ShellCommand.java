@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a program and waits for its end. */
 public final class ShellCommand {
-  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   private ShellCommand() {}
 

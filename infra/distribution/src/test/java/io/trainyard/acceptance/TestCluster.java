@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestCluster implements AutoCloseable {
   private static final Path ROOT = Path.of("").toAbsolutePath();
-  private static final Path PROGRAM =
-      ROOT.resolve(System.getProperty("test.program", "target/trainyard/bin/trainyard"));
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
@@ -191,14 +189,12 @@ public final class TestCluster implements AutoCloseable {
     if (List.of("up", "start", "down", "--cluster").contains(arguments[0])) {
       master = null;
     }
-    List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
-    command.addAll(List.of(arguments));
     Map<String, String> environment = new HashMap<>(settings);
     // With more, a worker leaves helpers no folds, and tests would differ between computers.
     environment.putIfAbsent("TRAINYARD_THREADS", "2");
     environment.put("TRAINYARD_HOME", home.toString());
     environment.put("NO_COLOR", "1");
-    return ShellCommand.run(ROOT, environment, command);
+    return new TrainyardCommand(home, environment, List.of(arguments)).run();
   }
 
   /** Runs a shell script with the TRAINYARD_HOME of this cluster. */

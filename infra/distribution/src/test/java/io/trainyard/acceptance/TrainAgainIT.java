@@ -208,7 +208,6 @@ class TrainAgainIT {
 
   private String log(RunView run) {
     return await()
-        .atMost(Duration.ofSeconds(30))
         .until(
             () -> cluster.get("/api/v1/runs/" + run.runId() + "/logs").body(),
             text -> text.contains("embeddings"));

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Trains each type of model on real MNIST with the default settings, and uses a trained model. */
 @Tag("long")
 class TrainIT {
+  private static final Map<ModelType, JsonNode> TRAINED = new EnumMap<>(ModelType.class);
+
   private final TestCluster cluster = TestCluster.shared();
 
   @BeforeAll
@@ -34,30 +37,38 @@ class TrainIT {
   @ParameterizedTest
   @EnumSource
   void eachModelReachesItsDocumentedAccuracy(ModelType model) {
-    String name = model.name().toLowerCase(Locale.ROOT);
-    JsonNode finished = succeeds("train", name, "--json").lastJson();
+    JsonNode finished = trained(model);
 
     assertThat(finished.path("event").asText()).isEqualTo("finished");
     assertThat(finished.path("state").asText()).isEqualTo("SUCCEEDED");
-    assertThat(finished.path("model").asText()).isEqualToIgnoringCase(name);
+    assertThat(finished.path("model").asText()).isEqualToIgnoringCase(model.name());
     assertThat(finished.path("epochs").asInt())
         .isEqualTo(Hyperparameters.defaultsOf(model).epochs());
     assertThat(finished.path("attempts").asInt()).isEqualTo(1);
     assertThat(1 - finished.path("testAccuracy").asDouble())
         .isLessThan(1.35 * (1 - model.mnistAccuracy()));
     assertThat(finished.path("imagesPerSecond").asDouble()).isPositive();
+    JsonNode confusion =
+        cluster.awaitSuccess(finished.path("runId").asText()).at("/result/confusion");
+    assertThat(
+            confusion.valueStream().flatMap(JsonNode::valueStream).mapToInt(JsonNode::asInt).sum())
+        .as("test items")
+        .isEqualTo(10_000);
   }
 
   @Test
   void aTrainedModelCanBeLabelledDownloadedAndUsed(@TempDir Path folder) throws IOException {
-    JsonNode finished = succeeds("train", "mlp", "--epochs", "1", "--json").lastJson();
+    JsonNode finished = trained(ModelType.MLP);
     Path file = folder.resolve("model.zip");
     Path picture = DrawnDigits.one(folder);
 
-    succeeds("model", "label", finished.path("modelId").asText(), "production");
-    succeeds("model", "download", "production", "--output", file.toString());
+    cluster.succeed("model", "label", finished.path("modelId").asText(), "production");
+    cluster.succeed("model", "download", "production", "--output", file.toString());
     JsonNode prediction =
-        succeeds("predict", "production", picture.toString(), "--json").json().path("prediction");
+        cluster
+            .succeed("predict", "production", picture.toString(), "--json")
+            .json()
+            .path("prediction");
 
     try (ZipFile zip = new ZipFile(file.toFile())) {
       assertThat(zip.stream().map(ZipEntry::getName))
@@ -69,13 +80,13 @@ class TrainIT {
     assertThat(prediction.at("/picture/inverted").asBoolean()).isTrue();
     assertThat(cluster.trainyard("model", "rm", "production").err())
         .contains("labelled production");
-    succeeds("model", "unlabel", "production");
+    cluster.succeed("model", "unlabel", "production");
   }
 
-  private ShellCommand.Result succeeds(String... arguments) {
-    ShellCommand.Result result = cluster.trainyard(arguments);
-    assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
-    return result;
+  private JsonNode trained(ModelType model) {
+    String name = model.name().toLowerCase(Locale.ROOT);
+    return TRAINED.computeIfAbsent(
+        model, unused -> cluster.succeed("train", name, "--json").lastJson());
   }
 
   @Test

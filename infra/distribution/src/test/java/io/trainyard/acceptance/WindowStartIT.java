@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what makes {@code trainyard desktop} quick, by the classes that its two JVMs load. */
+@Tag("long")
 class WindowStartIT {
   private static final Path PROGRAM = Path.of("target/trainyard/bin/trainyard").toAbsolutePath();
 

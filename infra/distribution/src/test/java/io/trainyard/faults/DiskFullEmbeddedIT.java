@@ -21,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The one disk of the embedded mode is full while a run trains. {@link DiskFullIT} has several. */
 @Tag("fault")
+@Tag("embedded")
 class DiskFullEmbeddedIT {
-  private static final TaskRequest TASK = FaultTestCluster.task(20);
+  private static final TaskRequest TASK = FaultTestCluster.task(12);
 
   /** The master takes no upload that would leave less than 2,000 MB. */
   private static final int MEGABYTES = 3_000;

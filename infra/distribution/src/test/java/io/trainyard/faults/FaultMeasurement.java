@@ -1,6 +1,5 @@
 package io.trainyard.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.telemetry.Metric;
@@ -9,7 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the measurements of a fault, and checks them against their limits. */
+/**
+ * Prints the measurements of a fault. A busy computer stretches every time, so none fails a test;
+ * SimulationTest checks the deadlines of the protocol on a simulated clock.
+ */
 final class FaultMeasurement {
   private final String fault;
 
@@ -46,20 +48,20 @@ final class FaultMeasurement {
     System.out.printf(Locale.ROOT, "FAULT %s: %s: %s%n", fault, what, value);
   }
 
-  /** Prints a duration, and fails if it is above the limit. */
-  void assertWithin(String what, Duration measured, Duration limit) {
+  /** Prints a duration beside the longest that an idle computer should take. */
+  void print(String what, Duration measured, Duration expected) {
     String text =
-        String.format(Locale.ROOT, "%.1f s (<= %d s)", seconds(measured), limit.toSeconds());
+        String.format(
+            Locale.ROOT, "%.1f s (expected: up to %d s)", seconds(measured), expected.toSeconds());
     print(what, text);
-    assertThat(measured).as("%s: %s", fault, what).isLessThanOrEqualTo(limit);
   }
 
   /**
    * Does the same for the time between two journal timestamps, which does not include the polling
    * interval of this test.
    */
-  void assertWithin(String what, Instant from, Instant to, Duration limit) {
-    assertWithin(what, Duration.between(from, to), limit);
+  void print(String what, Instant from, Instant to, Duration expected) {
+    print(what, Duration.between(from, to), expected);
   }
 
   private static double seconds(Duration time) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @OwnCluster
 @Tag("fault")
+@Tag("helpers")
 class JobLossIT extends FaultTest {
   /** Long enough to go on after the first checkpoint, which is taken after 10 s. */
   private static final TaskRequest FOLDS =

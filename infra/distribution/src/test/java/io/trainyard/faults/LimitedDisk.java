@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Assumptions;
 /** A small disk that a test can fill. Only users who can mount a file system have one. */
 final class LimitedDisk implements AutoCloseable {
   private final Path folder;
+  private final int megabytes;
 
-  private LimitedDisk(Path folder) {
+  private LimitedDisk(Path folder, int megabytes) {
     this.folder = folder;
+    this.megabytes = megabytes;
   }
 
   /** Mounts a disk at a folder. Skips the test if this is not permitted. */
@@ -31,15 +33,20 @@ final class LimitedDisk implements AutoCloseable {
         run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", folder.toString());
     Assumptions.assumeTrue(
         mount.exitCode() == 0, () -> "skipped: cannot mount a small disk: " + mount.err());
-    return new LimitedDisk(folder);
+    return new LimitedDisk(folder, megabytes);
   }
 
   Path folder() {
     return folder;
   }
 
-  /** Writes a file until no byte is free. */
+  /**
+   * Writes a file until no byte is free. The disk shrinks first, because gigabytes take long to
+   * write.
+   */
   void fill() {
+    long used = folder.toFile().getTotalSpace() - folder.toFile().getFreeSpace();
+    resize(Math.min(megabytes, (used >> 20) + 100));
     byte[] block = new byte[4096];
     try (OutputStream out = Files.newOutputStream(filler())) {
       while (true) {
@@ -52,11 +59,17 @@ final class LimitedDisk implements AutoCloseable {
 
   /** Deletes the file that {@link #fill} wrote. */
   void empty() {
+    resize(megabytes);
     try {
       Files.deleteIfExists(filler());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private void resize(long size) {
+    ShellCommand.Result mount = run("mount", "-o", "remount,size=" + size + "m", folder.toString());
+    assertThat(mount.exitCode()).as(mount.err()).isZero();
   }
 
   private Path filler() {

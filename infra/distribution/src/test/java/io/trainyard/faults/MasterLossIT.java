@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The master is killed while a run trains, and while it accepts and dispatches runs. */
-@Tag("long")
+@Tag("fault")
 @InBothModes
 class MasterLossIT extends FaultTest {
   private static final int SUBMISSIONS = 8;

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The power fails at the moment when a run ends. */
 @OwnCluster
-@Tag("long")
+@Tag("fault")
+@Tag("embedded")
 class PowerCutIT {
   @TempDir Path temp;
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * settings. No supervisor restarts it or reports its exit to the master.
  */
 final class UnsupervisedNode implements AutoCloseable {
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
   private final ObservedCluster cluster;
   private final String name;

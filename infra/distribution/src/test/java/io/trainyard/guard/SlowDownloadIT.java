@@ -56,7 +56,6 @@ class SlowDownloadIT {
             "--quiet",
             "--settings=" + settings,
             "-Dmaven.repo.local=" + project.resolve("repository"),
-            "-Dquick",
             "compile"));
   }
 

@@ -97,8 +97,7 @@ class ValkeyDownloadIT {
   private String build(String answer, String... words) {
     List<String> command =
         new ArrayList<>(List.of(ROOT.resolve("mvnw").toString(), "--batch-mode"));
-    command.addAll(
-        List.of("-Dquick", "--file", MODULE, "-Dconda.cache=" + project.resolve("cache")));
+    command.addAll(List.of("--file", MODULE, "-Dconda.cache=" + project.resolve("cache")));
     command.add(
         "-Dconda.channel=http://127.0.0.1:" + channel.getAddress().getPort() + "/" + answer);
     command.addAll(List.of(words));

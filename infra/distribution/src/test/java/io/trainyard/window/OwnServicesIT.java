@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A window with a new home: what it starts, how it switches the mode, and what ends with it. */
+@Tag("long")
 class OwnServicesIT {
   private static final String LIB = "trainyard.lib";
   private static final Path PROGRAM = Path.of("target/trainyard").toAbsolutePath();
@@ -100,7 +101,6 @@ class OwnServicesIT {
   }
 
   @Test
-  @Tag("long")
   void aLiveChartComesFromTheMasterAndAfterTheSwitchFromKafka() throws Exception {
     try (ControlCenterRobot window = open("embedded mode")) {
       submitEndlessRun();

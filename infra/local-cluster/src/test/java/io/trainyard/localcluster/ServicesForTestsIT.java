@@ -32,7 +32,7 @@ class ServicesForTestsIT {
   @TempDir Path another;
 
   @Test
-  void startsRestartsAndLeavesNothingBehind() throws Exception {
+  void restartsServicesAndLeavesOnlyTheirData() throws Exception {
     List<ProcessHandle> processes;
     ServiceEndpoints endpoints;
     try (ServicesForTests services =
@@ -57,16 +57,12 @@ class ServicesForTestsIT {
     assertThat(home.resolve("box-default/scratch")).doesNotExist();
     assertThat(home.resolve("box-default/processes.json")).doesNotExist();
     assertThat(processesOf(home)).isEmpty();
+    assertNextStartKeepsTheDataAndConfiguresTheCache();
   }
 
-  @Test
-  void keepsDataFromOneStartToTheNextAndConfiguresTheCache() throws Exception {
+  private void assertNextStartKeepsTheDataAndConfiguresTheCache() throws Exception {
     Topology dataTopology = Topology.standard().withoutNodes();
-    String clusterId;
-    try (ServicesForTests services = ServicesForTests.start(home, dataTopology)) {
-      clusterId = Files.readString(home.resolve("box-default/kafka-cluster-id"));
-      assertThat(services.status("kafka-1").isUp()).isTrue();
-    }
+    String clusterId = Files.readString(home.resolve("box-default/kafka-cluster-id"));
     try (ServicesForTests services = ServicesForTests.start(home, dataTopology)) {
       assertThat(services.status("cassandra-1").restarts()).isZero();
       int port = services.endpoints().port(new Service(ServiceKind.REDIS, 1));
@@ -92,9 +88,7 @@ class ServicesForTestsIT {
           .hasSize(2)
           .anyMatch(address -> address.startsWith("127.0.0.2:"));
       services.stopService("cassandra-2");
-      await()
-          .atMost(Duration.ofSeconds(20))
-          .until(() -> services.status("cassandra-2").pid() == null);
+      await().atMost(START).until(() -> services.status("cassandra-2").pid() == null);
       assertThat(services.status("cassandra-2").state()).isEqualTo(State.DOWN);
       services.startService("cassandra-2");
       await().atMost(START).until(() -> services.status("cassandra-2").isUp());
@@ -122,8 +116,8 @@ class ServicesForTestsIT {
 
   private static String redis(int port, String command) throws Exception {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 2000);
-      socket.setSoTimeout(2000);
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 60_000);
+      socket.setSoTimeout(60_000);
       socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);

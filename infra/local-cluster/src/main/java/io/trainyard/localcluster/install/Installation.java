@@ -67,7 +67,7 @@ public sealed interface Installation {
             () ->
                 new LocalClusterException(
                     "The programs of the services were not found; build them with"
-                        + " ./mvnw -Dquick -DskipTests package."));
+                        + " ./mvnw -DskipTests package."));
   }
 
   /** The jar or folder that this class was loaded from. */

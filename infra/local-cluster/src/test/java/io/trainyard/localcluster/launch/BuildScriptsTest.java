@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class BuildScriptsTest {
   }
 
   @Test
+  @Tag("long")
   void mavenAndItsWrapperDownloadThroughACompanysProxy() throws Exception {
     try (CompanyProxy proxy = new CompanyProxy(folder, "ann:p@s<&s")) {
       environment.put("JAVA_HOME", System.getProperty("java.home"));

@@ -33,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway in front of a service that sends everything back, and a tunnel to it. */
 class GatewayTest {
+  /** Shared, because making a certificate takes a second. */
+  @TempDir static Path clusterFolder;
+
   @TempDir Path folder;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -56,7 +59,7 @@ class GatewayTest {
   void start() throws Exception {
     service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     threads.execute(this::echo);
-    LocalClusterFolder data = new LocalClusterFolder(folder);
+    LocalClusterFolder data = new LocalClusterFolder(clusterFolder);
     ClusterCertificate certificate = ClusterCertificate.of(data);
     String password = data.login().password();
     fingerprint = certificate.fingerprint(password);

@@ -23,10 +23,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Java programs of models with an encoder as they are. */
+@Tag("long")
 class EncodedExportTest {
   private static final String WITH_TOKENIZERS = "onnxruntime|tokenizers|api-0|gson|jna|slf4j-api";
 

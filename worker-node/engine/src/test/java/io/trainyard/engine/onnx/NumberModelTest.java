@@ -210,6 +210,7 @@ class NumberModelTest {
   }
 
   @Test
+  @Tag("long")
   void theProgramInTheModelFilePrintsTheSameNumbers(@TempDir Path folder) throws Exception {
     TestModels.write(model, folder.resolve("model.zip"));
     ExampleRuns.unpack(folder.resolve("model.zip"), folder);

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +173,7 @@ class RecordingModelsTest {
   }
 
   @Test
+  @Tag("long")
   void theProgramInTheFileOfAnLstmWorksWithPlainDl4j() throws Exception {
     TestModels.write(model(ModelType.LSTM), folder.resolve("model.zip"));
     ExampleRuns.unpack(folder.resolve("model.zip"), folder);

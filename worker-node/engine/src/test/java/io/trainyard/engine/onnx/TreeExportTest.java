@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class TreeExportTest {
   }
 
   @Test
+  @Tag("long")
   void theProgramForPlainDl4jAgrees() throws Exception {
     ExampleRuns.unpack(file(), folder);
     String readme = Files.readString(folder.resolve("README.md"));

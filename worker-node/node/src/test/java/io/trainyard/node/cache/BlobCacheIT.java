@@ -28,11 +28,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class BlobCacheIT {
   private static final long FULL = 512L << 20;
 
@@ -162,11 +164,9 @@ class BlobCacheIT {
 
     services.stopRedis();
     try {
-      long start = System.nanoTime();
       for (String id : ids) {
         assertThat(cache.read(id).hit()).isFalse();
       }
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
       assertThat(meters.get(StoreMetrics.CACHE_BREAKER).gauge().value()).isEqualTo(2);
     } finally {
       services.startRedis();

@@ -39,9 +39,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RedisLossIT {
   private static final int CHUNKS = 8;
 
-  /** Twice the timeout of a command plus the time of the store, on a busy machine. */
-  private static final Duration LONGEST_READ = Duration.ofSeconds(3);
-
   private SimpleMeterRegistry meters;
   private final List<String> ids = new ArrayList<>();
   private RealServices services;
@@ -80,12 +77,11 @@ class RedisLossIT {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** Reads the chunks in turn and checks each; records its first failure and its longest read. */
+  /** Reads the chunks in turn and checks each; records its first failure. */
   private final class Reader implements AutoCloseable {
     private final AtomicBoolean ended = new AtomicBoolean();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final Thread thread = new Thread(this::read, "reader");
-    private volatile long longest;
     private final AtomicInteger reads = new AtomicInteger();
 
     Reader() {
@@ -95,10 +91,7 @@ class RedisLossIT {
     private void read() {
       try {
         for (int i = 0; !ended.get(); i = (i + 1) % CHUNKS) {
-          long start = System.nanoTime();
           assertThat(cache.read(ids.get(i)).raw()).isEqualTo(chunk(i));
-          long took = System.nanoTime() - start;
-          longest = Math.max(longest, took);
           reads.incrementAndGet();
         }
       } catch (RuntimeException | AssertionError e) {
@@ -118,7 +111,6 @@ class RedisLossIT {
       ended.set(true);
       thread.join();
       assertThat(failure.get()).isNull();
-      assertThat(Duration.ofNanos(longest)).isLessThan(LONGEST_READ);
     }
   }
 

@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How datasets are named, found, recognised and removed. */
+@Tag("long")
 class DatasetNamesIT extends DatasetsServiceFixture {
   @Test
   void findsADatasetByIdPrefixOrName() throws IOException {

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How datasets are stored, and what a failure leaves behind. */
+@Tag("long")
 class DatasetsServiceIT extends DatasetsServiceFixture {
   private static final int ITEM = 784 + 2;
   private static final int PER_CHUNK = 5_000_000 / ITEM;

@@ -47,12 +47,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Workers that encode a dataset, connected by a real Redis. */
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class EncodingIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A training and its helper, connected by a real Redis. */
 @ExtendWith(RealServicesExtension.class)
+@Tag("long")
 class HelperIT {
   private static final int INPUTS = 12;
   private static final int CLASSES = 3;
@@ -88,7 +89,6 @@ class HelperIT {
   }
 
   @Test
-  @Tag("long")
   void theResultIsTheSameIfTheHelperLeavesDuringTheTraining(RealServices services)
       throws IOException {
     RedisSettings redis = services.redisSettings(Duration.ofSeconds(5));

@@ -31,11 +31,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class TreeJobsIT {
   private final ExchangeKeys keys = new ExchangeKeys(UUID.randomUUID().toString(), 1);
   private final TreeLearner learner = new TreeLearner(job());

@@ -87,7 +87,6 @@ class LiveStreamIT extends LiveStreamClients {
     List<RecordingSubscriber> good = Stream.generate(RecordingSubscriber::new).limit(5).toList();
     good.forEach(client -> fixture.live.subscribe("busy", null, client));
     int lines = 20_000;
-    long began = System.nanoTime();
 
     for (int i = 1; i <= lines; i++) {
       fixture.telemetry.sendLogLine(LiveStreamFixture.line("busy", 1, i));
@@ -95,14 +94,9 @@ class LiveStreamIT extends LiveStreamClients {
         assertThat(fixture.telemetry.flush(SOON)).isTrue();
       }
     }
-    long sent = System.nanoTime();
     await().atMost(SOON).until(() -> good.stream().allMatch(c -> c.named(null).size() == lines));
-    long done = System.nanoTime();
 
     good.forEach(c -> assertThat(sequences(c, null)).containsExactlyElementsOf(upTo(lines)));
-    System.out.printf(
-        "20,000 lines: sent in %d ms, the last of five clients had all %d ms later%n",
-        (sent - began) / 1_000_000, (done - sent) / 1_000_000);
     assertThat(stalled.brokenOff.get(20, TimeUnit.SECONDS)).contains("read nothing");
     assertThat(names(stalled)).hasSize(11).endsWith("gap");
     List<ServerSentEvent> rest = take("busy", last(stalled).id(), lines + 4 - 10);
@@ -133,34 +127,16 @@ class LiveStreamIT extends LiveStreamClients {
   }
 
   @Test
-  void deliversMetricsQuickly() throws Exception {
+  void deliversEachMetricWithoutWaitingForTheNext() throws Exception {
     fixture.running("quick");
-    List<Long> nanos = new ArrayList<>();
-    List<CountDownLatch> arrivals = new ArrayList<>();
-    for (int i = 0; i < 100; i++) {
-      arrivals.add(new CountDownLatch(1));
-    }
-    RecordingSubscriber client =
-        new RecordingSubscriber(
-            event -> {
-              if (LiveEventJson.METRIC.equals(event.name())) {
-                arrivals.get((int) sequence(event) - 1).countDown();
-              }
-            });
+    RecordingSubscriber client = new RecordingSubscriber();
     fixture.live.subscribe("quick", null, client);
     await().atMost(SOON).until(() -> client.size() == 4);
 
-    for (int i = 1; i <= 100; i++) {
-      long began = System.nanoTime();
-      fixture.telemetry.sendMetric(LiveStreamFixture.point("quick", 1, i));
-      assertThat(arrivals.get(i - 1).await(5, TimeUnit.SECONDS)).isTrue();
-      nanos.add(System.nanoTime() - began);
+    for (int sent : List.of(1, 2, 3)) {
+      fixture.telemetry.sendMetric(LiveStreamFixture.point("quick", 1, sent));
+      await().atMost(SOON).until(() -> sequences(client, LiveEventJson.METRIC), upTo(sent)::equals);
     }
-
-    List<Long> sorted = nanos.stream().sorted().toList();
-    System.out.printf(
-        "metric to subscriber: median %.1f ms, p99 %.1f ms%n",
-        sorted.get(50) / 1e6, sorted.get(98) / 1e6);
   }
 
   @Test

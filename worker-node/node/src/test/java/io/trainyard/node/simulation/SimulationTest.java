@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -11,11 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates clusters with random faults. {@code -Dsimulation.seeds=10000} runs more simulations,
- * {@code -Dsimulation.seed=N} replays one.
+ * Simulates clusters with random faults. {@code -Plong -Dsimulation.seeds=10000} runs more simulations,
+ * {@code -Plong -Dsimulation.seed=N} replays one.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("simulation.seeds", 500);
+  private static final int QUICK_SEEDS = 100;
   private static final int HELPER_SEEDS = Integer.getInteger("simulation.seeds", 100);
   private static final Long ONE = Long.getLong("simulation.seed");
 
@@ -24,8 +26,17 @@ class SimulationTest {
 
   @Test
   void invariantsHoldDespiteFaults() {
-    List<Simulation.Report> reports =
-        seeds().parallel().mapToObj(SimulationTest::withFaults).toList();
+    assertInvariantsHold(seeds().limit(QUICK_SEEDS));
+  }
+
+  @Test
+  @Tag("long")
+  void invariantsHoldForTheOtherSeeds() {
+    assertInvariantsHold(ONE == null ? seeds().skip(QUICK_SEEDS) : seeds());
+  }
+
+  private static void assertInvariantsHold(LongStream seeds) {
+    List<Simulation.Report> reports = seeds.parallel().mapToObj(SimulationTest::withFaults).toList();
 
     assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")
@@ -33,6 +44,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("long")
   void invariantsHoldWhenWorkersTrainRunsTogether() {
     List<Simulation.Report> reports =
         seeds().limit(HELPER_SEEDS).mapToObj(Simulation::withHelpers).toList();
@@ -61,7 +73,7 @@ class SimulationTest {
   /** Without losses, declines and pauses the other tests would prove nothing. */
   @Test
   void faultsOfAllKindsOccur() {
-    assertThat(kinds(LongStream.rangeClosed(1, 100).mapToObj(SimulationTest::withFaults)))
+    assertThat(kinds(LongStream.rangeClosed(1, QUICK_SEEDS).mapToObj(SimulationTest::withFaults)))
         .containsKeys("AttemptLost", "AttemptFailed", "HandedOver", "Declined", "ClaimExpired")
         .containsKeys("CheckpointSaved", "SteerApplied", "SUCCEEDED", "FAILED", "CANCELLED")
         .containsKeys("SearchControlled", "TrialReported", "SearchEnded")

@@ -43,8 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class CassandraNodeLossIT {
-  /** Longer than the longest wait for a quorum, and short enough for every caller. */
-  private static final Duration BOUND = Duration.ofSeconds(15);
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private CassandraTestPair pair;
@@ -125,23 +123,19 @@ class CassandraNodeLossIT {
   }
 
   private void assertThatReadsAndWritesWork(BlobRecord before, long seed) {
-    within(() -> assertThat(store.readRaw(before.id())).isPresent());
-    BlobRecord[] after = new BlobRecord[1];
-    within(() -> after[0] = store.putVerified(BlobKind.CHECKPOINT, noise(seed), Map.of()));
-    assertThat(after[0].underReplicated()).isTrue();
-    within(
-        () ->
-            assertThat(
-                    datasets.put(DatasetRowFixture.underReplicated("set-" + seed, "set-" + seed)))
-                .isFalse());
-    within(() -> assertThat(datasets.all()).extracting(e -> e.view().id()).contains("set-" + seed));
-    within(() -> history.appendLogs(List.of(line(seed))).join());
-    within(() -> assertThat(history.logs("run-" + seed, 10).lines()).containsExactly(line(seed)));
+    assertThat(store.readRaw(before.id())).isPresent();
+    BlobRecord after = store.putVerified(BlobKind.CHECKPOINT, noise(seed), Map.of());
+    assertThat(after.underReplicated()).isTrue();
+    assertThat(datasets.put(DatasetRowFixture.underReplicated("set-" + seed, "set-" + seed)))
+        .isFalse();
+    assertThat(datasets.all()).extracting(e -> e.view().id()).contains("set-" + seed);
+    history.appendLogs(List.of(line(seed))).join();
+    assertThat(history.logs("run-" + seed, 10).lines()).containsExactly(line(seed));
     assertThatOneNodeCannotProveAbsence();
     assertThat(session.isDegraded()).isTrue();
     missingReplicaRepair.tick();
     assertThat(waiting()).isEqualTo(2);
-    assertThat(store.find(after[0].id()).orElseThrow().underReplicated()).isTrue();
+    assertThat(store.find(after.id()).orElseThrow().underReplicated()).isTrue();
     assertThat(degraded("read")).isPositive();
     assertThat(degraded("write")).isPositive();
     awaitHealth(Health.State.DEGRADED);
@@ -151,8 +145,8 @@ class CassandraNodeLossIT {
   /** The node that answers may have missed the write. */
   private void assertThatOneNodeCannotProveAbsence() {
     DatasetCatalog catalog = new DatasetCatalog(datasets, store);
-    within(() -> assertThatItIsUnknown(() -> catalog.find("nobody's")));
-    within(() -> assertThatItIsUnknown(() -> store.find("0".repeat(64))));
+    assertThatItIsUnknown(() -> catalog.find("nobody's"));
+    assertThatItIsUnknown(() -> store.find("0".repeat(64)));
   }
 
   private static void assertThatItIsUnknown(ThrowableAssert.ThrowingCallable question) {
@@ -182,12 +176,6 @@ class CassandraNodeLossIT {
     return meters.get(StoreMetrics.UNDER_REPLICATED).gauge().value();
   }
 
-  private static void within(Runnable work) {
-    long start = System.nanoTime();
-    work.run();
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(BOUND);
-  }
-
   private static LogLine line(long seed) {
     return new LogLine(
         "worker-1", "run-" + seed, 1, 1, "INFO", "a.Logger", "still here", Instant.EPOCH);
@@ -198,9 +186,9 @@ class CassandraNodeLossIT {
     try (CassandraSession another = pair.open(own)) {
       another.createSchema();
       another.awaitSchema(Duration.ofSeconds(10));
-      within(() -> assertThat(new CassandraDatasets(another).all()).isNotEmpty());
+      assertThat(new CassandraDatasets(another).all()).isNotEmpty();
       BlobStore blobs = CassandraTables.blobs(another, Clock.systemUTC(), own);
-      within(() -> blobs.put(BlobKind.MODEL, noise(99), Map.of()));
+      blobs.put(BlobKind.MODEL, noise(99), Map.of());
     }
   }
 

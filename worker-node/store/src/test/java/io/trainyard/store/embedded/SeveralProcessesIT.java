@@ -21,10 +21,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that share a folder. */
+@Tag("long")
 class SeveralProcessesIT {
   @TempDir Path output;
   @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();

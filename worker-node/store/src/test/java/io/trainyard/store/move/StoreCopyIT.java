@@ -41,11 +41,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Moves between SQLite and the real services. */
 @ExtendWith(RealServicesExtension.class)
+@Tag("long")
 class StoreCopyIT {
   private static final Partition METRICS = new Partition(Topics.METRICS, 3);
   private static final Partition EXPIRED = new Partition(Topics.LOGS, 1);

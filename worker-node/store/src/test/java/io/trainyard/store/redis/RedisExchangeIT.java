@@ -9,10 +9,12 @@ import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(RealServicesExtension.class)
+@Tag("long")
 class RedisExchangeIT {
   private static final byte[] VALUE = {1, 2, 3};
 

@@ -42,12 +42,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class DatasetLoaderIT {
   private static final int ITEMS = 24_000;
 

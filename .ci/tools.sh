@@ -1,0 +1,47 @@
+# shellcheck shell=bash
+# A part of .ci/run: the programs that it needs besides a JDK.
+
+# Installs the programs without which tests would be skipped, each given as program:package.
+install_test_tools() {
+  local tool missing=()
+  for tool in prometheus:prometheus promtool:prometheus docker-compose:docker-compose curl:curl python3:python3 node:nodejs npm:npm \
+    ip:iproute2 mkfs.ext4:e2fsprogs setpriv:util-linux setsid:util-linux heif-enc:libheif-examples convert:imagemagick ffmpeg:ffmpeg \
+    faketime:faketime fakeroot:fakeroot objcopy:binutils zstd:zstd debootstrap:debootstrap qemu-aarch64-static:qemu-user-static "$@"; do
+    command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
+  done
+  if [ ${#missing[@]} = 0 ]; then return; fi
+  if ! command -v apt-get >/dev/null || [ "$(id -u)" != 0 ]; then
+    echo "Only root on Debian can install what the tests need: ${missing[*]}" >&2
+    exit 1
+  fi
+  # Debian starts the service of a new package unless this file forbids it. The tests start their own Prometheus.
+  if [ ! -e /usr/sbin/policy-rc.d ]; then
+    policy=/usr/sbin/policy-rc.d
+    printf '#!/bin/sh\nexit 101\n' >"$policy"
+    chmod +x "$policy"
+  fi
+  local had_prometheus
+  had_prometheus=$(command -v prometheus || true)
+  apt-get update -qq
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
+  # It would also start with the next boot.
+  if [ -z "$had_prometheus" ]; then rm -f /etc/systemd/system/multi-user.target.wants/prometheus.service; fi
+}
+
+check_workflows() {
+  if command -v actionlint >/dev/null; then
+    actionlint
+  elif command -v micromamba >/dev/null; then
+    micromamba create -q -y -p "$scratch/actionlint" -c conda-forge actionlint
+    "$scratch/actionlint/bin/actionlint"
+  else
+    echo "The workflows are not checked: neither actionlint nor micromamba is on the PATH." >&2
+  fi
+}
+
+# What the JavaScript programs beside ONNX exports import. Their install scripts would only fetch libraries for GPUs.
+install_node_packages() {
+  command -v npm >/dev/null || { echo "The tests of ONNX exports need Node.js with npm." >&2; exit 1; }
+  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "${XDG_CACHE_HOME:-$HOME/.cache}/trainyard/onnx-node" \
+    onnxruntime-node@1.23.2 sharp@0.34 crc-32@1 @huggingface/tokenizers@0
+}
