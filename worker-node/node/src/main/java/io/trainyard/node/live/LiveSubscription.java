@@ -191,9 +191,17 @@ final class LiveSubscription implements Subscription {
   private void deliver() {
     try {
       for (int i = 0; i < EVENTS_PER_TURN; i++) {
-        ServerSentEvent next = nextEvent();
+        ServerSentEvent next;
+        boolean finished;
+        // In one step, or the last events could be queued in between and be dropped by the end.
+        synchronized (this) {
+          next = nextEvent();
+          finished = phase == Phase.FINISHED;
+        }
         if (next == null) {
-          endIfFinished();
+          if (finished) {
+            endUnlessClosed();
+          }
           return;
         }
         if (!subscriber.isReady()) {
@@ -231,7 +239,7 @@ final class LiveSubscription implements Subscription {
     characters -= queue.remove().json().length();
   }
 
-  private void endIfFinished() {
+  private void endUnlessClosed() {
     String why;
     boolean resumable;
     synchronized (this) {
