@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.CellPart.Kind;
@@ -59,10 +60,8 @@ class ModelReadmeTest {
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
     byte[] item = stripes();
-    Path picture = picture(item);
 
-    Path program = program(file);
-    String said = plainJava(1, program, file, picture).get(0);
+    String said = plainJava(1, program(file), file, picture(item)).get(0);
 
     float[] expected = TestModels.predict(model, List.of(item))[0];
     int best = 0;
@@ -70,8 +69,7 @@ class ModelReadmeTest {
       best = expected[i] > expected[best] ? i : best;
     }
     assertThat(said).startsWith(best + " ");
-    assertThat(Double.parseDouble(said.split(" ", 2)[1]))
-        .isCloseTo(expected[best], org.assertj.core.data.Offset.offset(1e-5));
+    assertThat(Double.parseDouble(said.split(" ", 2)[1])).isCloseTo(expected[best], within(1e-5));
   }
 
   @Test
@@ -320,7 +318,7 @@ class ModelReadmeTest {
     }
     assertThat(Double.parseDouble(said.split(" ", 2)[1]))
         // Means near .5 may be rounded in the other direction, which changes a few pixels by 1.
-        .isCloseTo(expected[printed], org.assertj.core.data.Offset.offset(5e-4));
+        .isCloseTo(expected[printed], within(5e-4));
   }
 
   /** A change would give MNIST's models other ids. */
@@ -339,7 +337,7 @@ class ModelReadmeTest {
   /** Starts a JVM with all third-party libraries on its class path but none of our classes. */
   private List<String> plainJava(int lines, Path program, Path... arguments) throws Exception {
     List<String> command =
-        new java.util.ArrayList<>(
+        new ArrayList<>(
             List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:+UseSerialGC",
