@@ -1,6 +1,5 @@
 package io.trainyard.node.simulation;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -9,11 +8,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates clusters with random faults. {@code -Plong -Dsimulation.seeds=10000} runs more simulations,
- * {@code -Plong -Dsimulation.seed=N} replays one.
+ * Simulates clusters with random faults. {@code -Plong -Dsimulation.seeds=10000} runs more
+ * simulations, {@code -Plong -Dsimulation.seed=N} replays one.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("simulation.seeds", 500);
@@ -36,7 +36,8 @@ class SimulationTest {
   }
 
   private static void assertInvariantsHold(LongStream seeds) {
-    List<Simulation.Report> reports = seeds.parallel().mapToObj(SimulationTest::withFaults).toList();
+    List<Simulation.Report> reports =
+        seeds.parallel().mapToObj(SimulationTest::withFaults).toList();
 
     assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")
