@@ -22,7 +22,7 @@ class CiSummaryTest {
         <testsuite name="io.x.SlowIT" time="1,204.2">
           <testcase classname="io.x.SlowIT" name="works"/>
           <testcase classname="io.x.SlowIT" name="breaks"><error/></testcase>
-          <testcase classname="io.x.SlowIT" name="write(Path)[1]"><skipped/></testcase>
+          <testcase classname="io.x.SlowIT[2]" name="write(Path)[1]"><skipped/></testcase>
         </testsuite>""");
     write(
         "target/test-reports/python",

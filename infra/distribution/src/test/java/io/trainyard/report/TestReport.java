@@ -78,7 +78,8 @@ record TestReport(String name, double seconds, List<Case> cases) {
 
   private static Case caseOf(Element test) {
     String method = test.getAttribute("name").replaceFirst("(?s)\\W.*", "");
-    String name = withoutPackage(test.getAttribute("classname")) + "." + method;
+    String name =
+        withoutPackage(test.getAttribute("classname").replaceFirst("\\[.*", "")) + "." + method;
     if (has(test, "failure") || has(test, "error")) {
       return new Case(name, Outcome.FAILED);
     }
