@@ -106,6 +106,10 @@ class StreamBreaksIT extends FaultTest {
   /** Reads at most this many events, then closes the connection. */
   private List<Event> read(String run, String lastId, int maximum) {
     HttpResponse<Stream<String>> answer = open(run, lastId);
+    if (answer.statusCode() == 204 && !lastId.isEmpty()) {
+      // The random parts can reach the end of the run before the last break.
+      return List.of();
+    }
     assertThat(answer.statusCode()).isEqualTo(200);
     List<Event> events = new ArrayList<>();
     try (Stream<String> lines = answer.body()) {
