@@ -50,7 +50,9 @@ class LoopIT {
       } finally {
         System.clearProperty(LIB);
       }
-      assertThat(cluster.trainyard("dataset", "versions", "toys").out())
+      // The closed window has only asked the embedded mode to stop.
+      cluster.succeed("down");
+      assertThat(cluster.succeed("dataset", "versions", "toys").out())
           .contains("2 corrected", "10 added");
     }
   }
