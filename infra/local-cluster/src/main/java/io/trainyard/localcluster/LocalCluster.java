@@ -225,7 +225,8 @@ public final class LocalCluster implements AutoCloseable {
    * @throws LocalClusterException if a local cluster runs in this home
    */
   public static int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
-    HomeLock supervisor = HomeLock.acquire(home.supervisorLock());
+    // A supervisor that stops has deleted its file, and still holds the lock until its JVM exits.
+    HomeLock supervisor = HomeLock.acquire(home.supervisorLock(), Duration.ofSeconds(30));
     try (supervisor) {
       HomeLock cluster = HomeLock.acquire(home.clusterLock());
       try (cluster) {

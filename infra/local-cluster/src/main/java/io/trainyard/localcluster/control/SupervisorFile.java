@@ -5,6 +5,7 @@ import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,10 +17,11 @@ record SupervisorFile(ProcessIdentity process, int port) {
 
   /** Empty if there is no such file, or the process that wrote it no longer runs. */
   static Optional<SupervisorFile> readIfRunning(Path file) throws IOException {
-    if (!Files.exists(file)) {
+    try {
+      return Optional.of(Json.read(Files.readAllBytes(file), SupervisorFile.class))
+          .filter(noted -> noted.process.findAlive().isPresent());
+    } catch (NoSuchFileException e) {
       return Optional.empty();
     }
-    return Optional.of(Json.read(Files.readAllBytes(file), SupervisorFile.class))
-        .filter(noted -> noted.process.findAlive().isPresent());
   }
 }
