@@ -252,6 +252,7 @@
             <environmentVariables>
               <!-- As in a worker: more maths threads make small networks slower. -->
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
+              <TRAINYARD_WRITE_ARCHIVES>false</TRAINYARD_WRITE_ARCHIVES>
             </environmentVariables>
             <runOrder>alphabetical</runOrder>
             <summaryFile>${test.reports}/failsafe-summary.xml</summaryFile>

@@ -15,7 +15,7 @@
   <description>Puts the program together, and tests it as a user runs it.</description>
 
   <properties>
-    <unrehearsed>false</unrehearsed>
+    <unrehearsed>true</unrehearsed>
     <trainyard.home>${project.build.directory}/trainyard</trainyard.home>
     <!-- JavaFX draws into memory and needs no display. -->
     <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>
@@ -430,6 +430,19 @@
       </build>
     </profile>
     <profile>
+      <!-- These tests start Trainyard so often that class archives pay. -->
+      <id>long</id>
+      <properties>
+        <unrehearsed>false</unrehearsed>
+      </properties>
+    </profile>
+    <profile>
+      <id>faults</id>
+      <properties>
+        <unrehearsed>false</unrehearsed>
+      </properties>
+    </profile>
+    <profile>
       <id>built</id>
       <activation>
         <property>
@@ -441,10 +454,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- The installer module creates the class archives with the Java of the package. -->
       <id>installer</id>
       <properties>
-        <unrehearsed>true</unrehearsed>
         <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
     </profile>

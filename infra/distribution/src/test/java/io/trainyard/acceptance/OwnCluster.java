@@ -5,12 +5,14 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Marks tests that need a cluster, and not only the embedded mode. {@link ClusterOrder} runs them
  * last, and those of one cluster together, because the start of a cluster stops the previous one.
  */
 @Inherited
+@Tag("cluster")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface OwnCluster {

@@ -45,6 +45,7 @@ class ReleasedClientIT {
   private static String embeddedRun;
   private static ReleasedClient client;
   private static JsonNode seen;
+  private static JsonNode comparisons;
 
   @Parameter Release release;
 
@@ -85,6 +86,12 @@ class ReleasedClientIT {
   static void readThem(Release release) {
     client = Objects.requireNonNull(CLIENTS.get(release));
     seen = client.run(cluster, "ReadCluster");
+    String[] pairs = RUN_IDS.keySet().stream().map(ReleasedClientIT::pairOf).toArray(String[]::new);
+    comparisons = client.run(cluster, "CompareRuns", pairs);
+  }
+
+  private static String pairOf(String kind) {
+    return RUN_IDS.get(kind) + "," + RUN_IDS.get(kind.equals("failed") ? "cancelled" : "failed");
   }
 
   @ParameterizedTest
@@ -156,12 +163,12 @@ class ReleasedClientIT {
   @FieldSource(KINDS)
   void comparesARunWithAnotherOne(KindOfRun kind) {
     JsonNode run = seenRun(kind.name()).path("view");
-    JsonNode other = seenRun(kind.name().equals("failed") ? "cancelled" : "failed").path("view");
-    List<String> ids = List.of(run.path("runId").asText(), other.path("runId").asText());
+    String ids = pairOf(kind.name());
 
-    JsonNode comparison = client.run(cluster, "CompareRuns", ids.toArray(String[]::new));
+    JsonNode comparison = comparisons.required(ids);
 
-    assertThat(comparison.path("outcomes").findValuesAsText("runId")).isEqualTo(ids);
+    assertThat(comparison.path("outcomes").findValuesAsText("runId"))
+        .containsExactly(ids.split(",", -1));
     assertThat(comparison.at("/outcomes/0/state")).isEqualTo(run.path("state"));
     // Only clients from 0.2.0 on see the errors of a number.
     if (run.path("result").hasNonNull("testErrors")) {

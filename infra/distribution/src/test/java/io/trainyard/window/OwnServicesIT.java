@@ -3,6 +3,7 @@ package io.trainyard.window;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.ShellCommand;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A window with a new home: what it starts, how it switches the mode, and what ends with it. */
+@OwnCluster
 @Tag("long")
 class OwnServicesIT {
   private static final String LIB = "trainyard.lib";

@@ -81,7 +81,10 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     }
     // A JVM that writes one resolves each path of its class path again for each class. On Windows,
     // that makes the first start many times as long.
-    if (!writes || SystemRequirements.isWindows() || !kind.java().canWriteClassArchives()) {
+    if (!writes
+        || "false".equals(System.getenv("TRAINYARD_WRITE_ARCHIVES"))
+        || SystemRequirements.isWindows()
+        || !kind.java().canWriteClassArchives()) {
       return List.of();
     }
     removeOutdated(kind);

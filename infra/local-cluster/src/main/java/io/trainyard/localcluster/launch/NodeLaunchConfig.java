@@ -29,6 +29,7 @@ final class NodeLaunchConfig {
       Set.of(
           "TRAINYARD_PORTS",
           "TRAINYARD_TRACE",
+          "TRAINYARD_WRITE_ARCHIVES",
           "TRAINYARD_JAVA",
           "TRAINYARD_JAVA_MIRROR",
           "TRAINYARD_PYTHON",
