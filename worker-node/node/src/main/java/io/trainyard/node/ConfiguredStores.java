@@ -3,6 +3,7 @@ package io.trainyard.node;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.node.config.HostPort;
+import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.config.KafkaClientProperties;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.RedisOwner;
@@ -84,7 +85,9 @@ final class ConfiguredStores {
   private static RedisSettings redis(NodeConfig config) {
     return new RedisSettings(
         config.redis().uri(),
-        RedisSettings.DEFAULT_TIMEOUT,
+        JoinedWorkers.include(config)
+            ? RedisSettings.SLOW_LINK_TIMEOUT
+            : RedisSettings.DEFAULT_TIMEOUT,
         config.redis().owner() == RedisOwner.SELF);
   }
 }

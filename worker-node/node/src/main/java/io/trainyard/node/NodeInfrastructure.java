@@ -6,6 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.cache.BlobCache;
+import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.health.HealthChecks;
 import io.trainyard.node.health.NodeHealth;
@@ -23,6 +24,7 @@ import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.store.HealthCheck;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cache.DiskChunkCache;
 import io.trainyard.store.log.RecordLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +48,7 @@ record NodeInfrastructure(
     BlobCache cache,
     WeightsSource weights) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeInfrastructure.class);
+  private static final long KEPT_CHUNK_BYTES = 2_000_000_000;
 
   static NodeInfrastructure open(NodeConfig config, NodeResources nodeResources) {
     deleteOldSnapshots(config);
@@ -70,7 +73,13 @@ record NodeInfrastructure(
         journal,
         telemetry,
         nodeResources.closeLater("live stream", streams),
-        new BlobCache(stores.cache(), stores.blobs(), meters),
+        new BlobCache(
+            JoinedWorkers.include(config)
+                ? new DiskChunkCache(
+                    stores.cache(), config.home().resolve("chunks"), KEPT_CHUNK_BYTES, clock)
+                : stores.cache(),
+            stores.blobs(),
+            meters),
         new LocalWeights(weightsCache(config), new WeightsBlobs(stores.blobs())));
   }
 
@@ -90,9 +99,13 @@ record NodeInfrastructure(
   /** Replays the journal to its current end. Listeners must be registered before. */
   void startJournal() {
     await(journal.start());
+    liveStream.start();
   }
 
-  /** Like {@link #startJournal}, but leaves out old events that no worker needs. */
+  /**
+   * Like {@link #startJournal}, but leaves out old events that no worker needs. Few clients follow
+   * a worker, so it reads the metrics of all runs only once one does.
+   */
   void startWorkerJournal() {
     await(journal.startForWorker());
   }
@@ -100,7 +113,6 @@ record NodeInfrastructure(
   private void await(CompletableFuture<RunRegistry> replay) {
     replay.orTimeout(ConfiguredStores.START_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     liveStream.setFirstJournalOffset(journal.completeFrom());
-    liveStream.start();
   }
 
   /** Starts the health checks of the stores and the journal, and one more. */

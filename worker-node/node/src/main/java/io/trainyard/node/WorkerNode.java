@@ -8,6 +8,7 @@ import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
 import io.trainyard.node.health.HealthChecks;
 import io.trainyard.node.helper.ColocatedWorkers;
+import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
@@ -61,6 +62,10 @@ final class WorkerNode {
             new EngineTrainingBackend(
                 new EngineTrainingBackend.TrainingResources(
                     config.nodeId(),
+                    new ComputerNames(
+                        shared.stores().exchange(),
+                        config.nodeId(),
+                        config.computer().orElse(config.nodeId())),
                     data,
                     shared.blobs(),
                     shared.telemetry(),
@@ -71,7 +76,7 @@ final class WorkerNode {
                     shared.stores().exchange(),
                     shared.weights()),
                 warm.join(),
-                neighbours(config)));
+                neighbours(config, nodeResources)));
     URI address = address(config);
     Worker worker =
         nodeResources.closeLater(
@@ -103,12 +108,14 @@ final class WorkerNode {
     worker.open();
   }
 
-  private static Predicate<String> neighbours(NodeConfig config) {
+  private static Predicate<String> neighbours(NodeConfig config, NodeResources nodeResources) {
     Optional<Path> file = config.threadsFile();
     if (file.isPresent()) {
       String cluster = config.kafka().clusterId().orElse("");
       try {
-        return ColocatedWorkers.join(file.get(), cluster, config.nodeId())::contains;
+        return nodeResources.closeLater(
+                "neighbours", ColocatedWorkers.join(file.get(), cluster, config.nodeId()))
+            ::anotherWorksFor;
       } catch (IOException e) {
         LOG.warn(
             "cannot write beside {}; workers on the same cores will help this one", file.get(), e);

@@ -32,7 +32,7 @@ public record OptimizerStep(
    *     gradient of a part has that many times the variance. Adam divides by the mean square, so
    *     its steps would shrink; it estimates the square for the whole batch instead
    */
-  public record Adam(double beta1, double beta2, double epsilon, int parts) implements Rule {}
+  public record Adam(double beta1, double beta2, double epsilon, double parts) implements Rule {}
 
   /** Its state is the velocity of each parameter. */
   public record Nesterov(double momentum) implements Rule {}

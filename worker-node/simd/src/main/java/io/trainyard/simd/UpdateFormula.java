@@ -58,7 +58,7 @@ final class UpdateFormula {
     float beta1 = (float) adam.beta1();
     float beta2 = (float) adam.beta2();
     float epsilon = (float) adam.epsilon();
-    float share = 1f / adam.parts();
+    float share = 1f / (float) adam.parts();
     FloatVector ofItem = FloatVector.broadcast(FLOATS, perItem);
     for (int i = 0; i < length; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, at.values, at.firstValue + i);

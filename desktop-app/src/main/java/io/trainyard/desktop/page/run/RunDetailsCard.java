@@ -106,6 +106,7 @@ final class RunDetailsCard {
     workers.workers().ifPresent(text -> fact(facts, "workers", text));
     workers.threads().ifPresent(text -> fact(facts, "threads", text));
     workers.speeds().forEach((worker, speed) -> facts.add(new Fact(worker, speed)));
+    workers.computers().forEach((computer, work) -> facts.add(new Fact(computer, work)));
     workers.exchange().ifPresent(text -> fact(facts, "exchange", text));
     run.steering().forEach(steering -> facts.add(steered(steering)));
     RunResult result = run.result();

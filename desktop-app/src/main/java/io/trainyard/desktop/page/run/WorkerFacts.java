@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -71,6 +72,17 @@ record WorkerFacts(Translations texts, RunView run, List<String> lost) {
         .filter(worker -> !lost.contains(worker.worker()))
         .forEach(worker -> speeds.put(worker.worker(), speed(worker)));
     return speeds;
+  }
+
+  /** What each computer has done, by its name. */
+  Map<String, String> computers() {
+    Map<String, String> done = new LinkedHashMap<>();
+    ComputerWorkText text = new ComputerWorkText(texts.sentences());
+    Optional.ofNullable(run.result())
+        .map(RunResult::computers)
+        .orElse(List.of())
+        .forEach(work -> done.put(work.computer(), text.of(work)));
+    return done;
   }
 
   private String speed(WorkerSpeed worker) {

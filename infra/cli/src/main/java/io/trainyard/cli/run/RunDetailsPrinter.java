@@ -196,6 +196,7 @@ final class RunDetailsPrinter {
     line("time", text.times());
     List<WorkerCountChange> workers = result.workers();
     workers(workers == null ? null : RunWorkersText.of(workers));
+    RunWorkersText.computers(result).ifPresent(work -> line("computers", work));
     line("model id", result.modelId());
     line("size", text.size(run.hyperparameters()));
     confusion(Objects.requireNonNull(assessment), result);

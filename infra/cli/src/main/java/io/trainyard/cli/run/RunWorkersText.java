@@ -3,9 +3,12 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.text.ComputerWorkText;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerCountChange;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the workers that learn a run together. */
@@ -54,5 +57,12 @@ public final class RunWorkersText {
             missing > 0 ? ", " + missing + " missing" : "",
             QuantityFormat.percent(workers.exchangeShare()),
             folds == 1 ? "weights" : "the networks of the " + folds + " folds");
+  }
+
+  /** What each computer has done; empty if one did all, and no other offered its help. */
+  public static Optional<String> computers(RunResult result) {
+    return result.computers().stream()
+        .map(work -> work.computer() + " " + ComputerWorkText.PLAIN.of(work) + ".")
+        .reduce((one, next) -> one + " " + next);
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.RunResultText;
 import io.trainyard.cli.run.RunText;
+import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.run.RunError;
@@ -45,6 +46,7 @@ record TrainResultPrinter(
     }
     RunText.learnedEpochs(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
     labelled("Time:  " + text.times());
+    RunWorkersText.computers(result).ifPresent(work -> labelled("       " + work));
     labelled("Model: " + result.modelId());
     labelled(
         "       "

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     that trees are missing
  * @param answersId the blob with the held-out answers, by which a later model is compared with this
  *     one; null for forecasts, and for runs that were imported or that an earlier version trained
+ * @param computers what each one did, the run's own first; empty if no other offered its help
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunResult(
@@ -60,12 +61,58 @@ public record RunResult(
     @Nullable NumberErrors testErrors,
     @Nullable Estimate estimate,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
-    @Nullable String answersId) {
+    @Nullable String answersId,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ComputerWork> computers) {
 
   public RunResult {
+    computers = computers == null ? List.of() : List.copyOf(computers);
     findings = findings == null ? List.of() : List.copyOf(findings);
     confusion = confusion.stream().map(List::copyOf).toList();
     workers = workers == null ? null : List.copyOf(workers);
+  }
+
+  /** The result of a run on one computer. */
+  public RunResult(
+      String modelId,
+      long modelBytes,
+      long parameters,
+      int epochs,
+      long lastIteration,
+      double trainLoss,
+      @Nullable Double validationAccuracy,
+      double testAccuracy,
+      double testLoss,
+      List<List<Integer>> confusion,
+      double imagesPerSecond,
+      PhaseTimes seconds,
+      @Nullable List<WorkerCountChange> workers,
+      @Nullable Integer bestEpoch,
+      @Nullable Double validationError,
+      @Nullable NumberErrors testErrors,
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      @Nullable String answersId) {
+    this(
+        modelId,
+        modelBytes,
+        parameters,
+        epochs,
+        lastIteration,
+        trainLoss,
+        validationAccuracy,
+        testAccuracy,
+        testLoss,
+        confusion,
+        imagesPerSecond,
+        seconds,
+        workers,
+        bestEpoch,
+        validationError,
+        testErrors,
+        estimate,
+        findings,
+        answersId,
+        List.of());
   }
 
   /** A result without stored answers. */
@@ -233,15 +280,21 @@ public record RunResult(
         testErrors == null ? null : testErrors.withoutPoints(),
         estimate,
         findings.stream().filter(RunResult::deniesTrees).toList(),
-        answersId);
+        answersId,
+        computers);
   }
 
   public RunResult withAssessment(Assessment assessment) {
-    return with(confusion, testErrors, assessment.estimate(), assessment.findings(), answersId);
+    return with(
+        confusion, testErrors, assessment.estimate(), assessment.findings(), answersId, computers);
   }
 
   public RunResult withAnswers(@Nullable String blobId) {
-    return with(confusion, testErrors, estimate, findings, blobId);
+    return with(confusion, testErrors, estimate, findings, blobId, computers);
+  }
+
+  public RunResult withComputers(List<ComputerWork> work) {
+    return with(confusion, testErrors, estimate, findings, answersId, work);
   }
 
   /** A result that was stored without an estimate gets that of its test items. */
@@ -250,7 +303,7 @@ public record RunResult(
       return this;
     }
     Estimate ofTest = testErrors == null ? Estimate.ofConfusion(confusion) : testErrors.estimate();
-    return with(confusion, testErrors, ofTest, findings, answersId);
+    return with(confusion, testErrors, ofTest, findings, answersId, computers);
   }
 
   private RunResult with(
@@ -258,7 +311,8 @@ public record RunResult(
       @Nullable NumberErrors errors,
       @Nullable Estimate expected,
       List<Finding> found,
-      @Nullable String answers) {
+      @Nullable String answers,
+      List<ComputerWork> work) {
     return new RunResult(
         modelId,
         modelBytes,
@@ -278,7 +332,8 @@ public record RunResult(
         errors,
         expected,
         found,
-        answers);
+        answers,
+        work);
   }
 
   public @Nullable Score validationScore() {

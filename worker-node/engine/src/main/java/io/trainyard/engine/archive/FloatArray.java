@@ -29,9 +29,12 @@ public final class FloatArray {
 
   /** Creates an array with undefined values. */
   public static FloatArray allocate(int length) {
-    return length <= MOST_IN_HEAP
-        ? of(new float[length])
-        : at(new FloatPointer((long) length), length);
+    return length <= MOST_IN_HEAP ? of(new float[length]) : outsideHeap(length);
+  }
+
+  /** The same for one of many arrays, which would fill the heap together. */
+  public static FloatArray outsideHeap(int length) {
+    return at(new FloatPointer((long) length), length);
   }
 
   public static FloatArray zeros(int length) {
@@ -126,6 +129,22 @@ public final class FloatArray {
     for (int first = 0; first < length(); first += BLOCK) {
       put(first, zeros, Math.min(BLOCK, length() - first));
     }
+  }
+
+  /** The Euclidean distance to an array of the same length. */
+  public double distanceTo(FloatArray other) {
+    float[] own = new float[BLOCK];
+    float[] theirs = new float[BLOCK];
+    double squares = 0;
+    for (int first = 0; first < length(); first += BLOCK) {
+      int count = Math.min(BLOCK, length() - first);
+      get(first, own, count);
+      other.get(first, theirs, count);
+      for (int i = 0; i < count; i++) {
+        squares += (own[i] - theirs[i]) * (own[i] - theirs[i]);
+      }
+    }
+    return Math.sqrt(squares);
   }
 
   /** Whether no value is NaN or infinite. */

@@ -25,7 +25,7 @@ sealed interface Computation permits SimdComputation, Dl4jComputation {
    * @param parts see {@link Network#learn(Batch, int)}
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Settings(double learningRate, float @Nullable [] classWeights, long seed, int parts) {}
+  record Settings(double learningRate, float @Nullable [] classWeights, long seed, double parts) {}
 
   /**
    * How good the network was on a batch before it learned it.

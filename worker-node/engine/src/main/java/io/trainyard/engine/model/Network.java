@@ -149,9 +149,9 @@ public final class Network implements LearningNetwork {
   /**
    * Learns from a part of a batch, with steps as large as those for the whole batch.
    *
-   * @param parts the number of networks that each learn a part, and are averaged afterwards
+   * @param parts how many such parts make the whole batch
    */
-  public double learn(Batch batch, int parts) {
+  public double learn(Batch batch, double parts) {
     // So that a resumed training has the same randomness, it depends only on seed and iteration.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
     Computation.Step step =

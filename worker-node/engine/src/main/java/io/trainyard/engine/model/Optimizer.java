@@ -54,7 +54,7 @@ enum Optimizer {
   }
 
   /** The same as {@link #updater}, for the fast path. */
-  OptimizerStep.Rule rule(double beta2, int parts) {
+  OptimizerStep.Rule rule(double beta2, double parts) {
     return this == SGD
         ? new OptimizerStep.Nesterov(MOMENTUM)
         : new OptimizerStep.Adam(

@@ -12,15 +12,12 @@ import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.LearnedBatch;
 import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLength;
-import io.trainyard.engine.train.parallel.WorkerCounts;
 import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 
 /** Runs one training on the calling thread. */
 public final class TrainingLoop implements RunningTraining {
@@ -30,7 +27,7 @@ public final class TrainingLoop implements RunningTraining {
   private final PhaseTimer timer;
   private final Network network;
   private final TrainingTally tally;
-  private final LearningRateSchedule schedule;
+  private final RoundSchedule schedule;
   private final WorkerShareLearner learner;
   private final LocalSgdLearner rounds;
   private final SplitEvaluator splitEvaluator;
@@ -38,8 +35,8 @@ public final class TrainingLoop implements RunningTraining {
   private final Stopwatch epochWatch;
   private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
-  private final WorkerCounts workers;
   private final DivergenceWatch divergence;
+  private double validationSeconds;
 
   public TrainingLoop(
       TrainingJob job,
@@ -60,9 +57,6 @@ public final class TrainingLoop implements RunningTraining {
     if (!network.isFast()) {
       listener.slowLayersUsed();
     }
-    this.schedule =
-        LearningRateSchedule.of(
-            job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
     this.learner = new WorkerShareLearner(network, job.training(), job.hyperparameters(), timer);
     this.rounds = new LocalSgdLearner(network, learner, helpers, timer, ticker);
     this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
@@ -70,7 +64,7 @@ public final class TrainingLoop implements RunningTraining {
     this.previousSeconds = from.seconds();
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
     this.tally = new TrainingTally(job, earlyStopping, curve, listener, steering);
-    this.workers = new WorkerCounts(helpers, from.workers());
+    this.schedule = new RoundSchedule(job, tally, helpers, network);
     this.divergence = new DivergenceWatch(job, network, tally, earlyStopping);
   }
 
@@ -81,7 +75,7 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingProgress progress() {
-    return tally.progress(epochWatch.seconds(), learningSeconds(), workers.changes());
+    return tally.progress(epochWatch.seconds(), learningSeconds(), schedule.workerChanges());
   }
 
   @Override
@@ -154,6 +148,7 @@ public final class TrainingLoop implements RunningTraining {
         return outcome.get();
       }
     }
+    schedule.end();
     tally.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = earlyStopping.bestParameters();
     boolean isLast =
@@ -208,7 +203,7 @@ public final class TrainingLoop implements RunningTraining {
         test.get(),
         end.itemsPerSecond(),
         hyperparameters(),
-        workers.changes(),
+        schedule.workerChanges(),
         timer.times(),
         heldOut,
         List.of());
@@ -230,10 +225,13 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> validate() throws IOException {
     Optional<EvaluationResult> result = Optional.empty();
     if (job.validation().items() > 0) {
+      schedule.duringValidation(Math.round(validationSeconds * 1e9)).ifPresent(rounds::startAhead);
       listener.phaseStarted(TrainingPhase.VALIDATE);
+      double before = timer.seconds(TrainingPhase.VALIDATE);
       result =
           splitEvaluator.evaluate(
               job.validation(), TrainingPhase.VALIDATE, listener::validationAnswered);
+      validationSeconds = timer.seconds(TrainingPhase.VALIDATE) - before;
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
@@ -282,7 +280,9 @@ public final class TrainingLoop implements RunningTraining {
 
   /** Returns an outcome only if the training ended within the round. */
   private Optional<TrainingOutcome> trainRound() throws IOException {
-    Optional<List<LearnedBatch>> learned = rounds.learn(nextRound(), this::isStoppedWithinRound);
+    Round round = schedule.next();
+    Optional<List<LearnedBatch>> learned =
+        rounds.learn(round, schedule.following(round), this::isStoppedWithinRound);
     if (learned.isEmpty()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
@@ -291,7 +291,7 @@ public final class TrainingLoop implements RunningTraining {
       LearnedBatch batch = learned.get().get(i);
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {
-        tally.count(batch, learner.scoreAt(i));
+        tally.count(batch, learner.scoreAt(round.firstIteration() + i));
         diverged = divergence.checkCountedBatch();
       }
       if (diverged.isPresent()) {
@@ -308,19 +308,6 @@ public final class TrainingLoop implements RunningTraining {
   private boolean isStoppedWithinRound() {
     listener.stepDone(TrainingPhase.TRAIN);
     return isStopped();
-  }
-
-  private Round nextRound() {
-    int shares = workers.ofNextRound(tally.iteration());
-    long left = Math.min(tally.iterationsLeftInEpoch(), tally.iterationsUntilSteering());
-    long position = tally.position();
-    Hyperparameters now = hyperparameters();
-    int length = RoundLength.of(job.layout(), now.batchSize(), shares);
-    List<Double> rates =
-        LongStream.range(position, position + Math.min(left, length))
-            .mapToObj(at -> schedule.rate(now.learningRate(), at, now.epochs()))
-            .toList();
-    return new Round(tally.epochsDone() + 1, tally.epoch().iterations(), shares, rates);
   }
 
   private boolean isStopped() {

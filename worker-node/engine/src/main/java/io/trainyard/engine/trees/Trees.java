@@ -24,6 +24,7 @@ public final class Trees {
   public static final int LEAF = -1;
   public static final int BRANCH_LENGTH = 3;
   static final int HEAD_LENGTH = 3;
+  private static final int SIDE_BY_SIDE = 32;
 
   private final float[] numbers;
   private final int inputs;
@@ -91,8 +92,10 @@ public final class Trees {
     float[] sums = new float[outputs];
     float[][] answers = new float[counts.length][];
     for (int stage = 0, tree = 0; stage < counts.length; stage++) {
-      for (; tree < counts[stage]; tree++) {
-        addLeaf(roots[tree], item, sums);
+      while (tree < counts[stage]) {
+        int end = Math.min(counts[stage], tree + SIDE_BY_SIDE);
+        addLeaves(Arrays.copyOfRange(roots, tree, end), item, sums);
+        tree = end;
       }
       answers[stage] = sums.clone();
       if (hasSoftmax()) {
@@ -115,13 +118,28 @@ public final class Trees {
     return item;
   }
 
-  private void addLeaf(int root, float[] item, float[] sums) {
-    int at = root;
-    while (numbers[at] != LEAF) {
-      at += item[(int) numbers[at]] < numbers[at + 1] ? BRANCH_LENGTH : (int) numbers[at + 2];
+  /**
+   * Descends several trees in turns and without jumps, so that the processor overlaps their steps.
+   */
+  private void addLeaves(int[] nodes, float[] item, float[] sums) {
+    int last = numbers.length - 1;
+    for (int moved = 1; moved != 0; ) {
+      moved = 0;
+      for (int i = 0; i < nodes.length; i++) {
+        int at = nodes[i];
+        int input = (int) numbers[at];
+        int unlessLeaf = ~(input >> 31);
+        int toHigher = (int) numbers[Math.min(at + 2, last)];
+        int distance =
+            (item[input & unlessLeaf] < numbers[at + 1] ? BRANCH_LENGTH : toHigher) & unlessLeaf;
+        nodes[i] = at + distance;
+        moved |= distance;
+      }
     }
-    for (int output = 0; output < outputs; output++) {
-      sums[output] += numbers[at + 1 + output];
+    for (int leaf : nodes) {
+      for (int output = 0; output < outputs; output++) {
+        sums[output] += numbers[leaf + 1 + output];
+      }
     }
   }
 

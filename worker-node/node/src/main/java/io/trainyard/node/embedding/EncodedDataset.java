@@ -119,6 +119,11 @@ public final class EncodedDataset implements SharedJobs {
     return embedder.await(step);
   }
 
+  @Override
+  public void fetch(List<String> names) {
+    raw.warmCache(names.stream().map(this::named).toList());
+  }
+
   /** One for each thread: they take as long as one job on one core, and leave others the rest. */
   @Override
   public int atOnce() {

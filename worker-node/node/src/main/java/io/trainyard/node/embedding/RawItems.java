@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Holds the chunks of the jobs that are being encoded. For one thread. */
@@ -22,6 +24,7 @@ final class RawItems {
   private final Function<Split, ChunkSource> splits;
   private final Map<Split, ChunkSource> sources = new EnumMap<>(Split.class);
   private final Map<String, Held> held = new HashMap<>();
+  private final Set<String> warmed = ConcurrentHashMap.newKeySet();
 
   private record Held(Chunk chunk, ChunkSource source) {}
 
@@ -47,6 +50,15 @@ final class RawItems {
     return jobs.stream()
         .map(job -> Objects.requireNonNull(held.get(job.key().chunkId())).chunk())
         .toList();
+  }
+
+  /** Reads the chunks without holding them. Any thread may call. */
+  void warmCache(List<EncodingJob> jobs) {
+    for (EncodingJob job : jobs) {
+      if (warmed.add(job.key().chunkId())) {
+        var unused = load(splits.apply(job.split()), job.chunk());
+      }
+    }
   }
 
   private void read(List<EncodingJob> jobs, Runnable step) {

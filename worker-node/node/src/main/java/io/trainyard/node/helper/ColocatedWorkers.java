@@ -3,21 +3,37 @@ package io.trainyard.node.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The workers that share their cores with this one, because they name the same threads file. Each
- * leaves an empty file in a folder beside it.
+ * leaves an empty file in a folder beside it, and locks that for as long as it lives.
  */
-public final class ColocatedWorkers {
+public final class ColocatedWorkers implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ColocatedWorkers.class);
+
   private final Path folder;
   private final String clusterId;
+  private final Path own;
+  private final FileChannel lock;
 
-  private ColocatedWorkers(Path folder, String clusterId) {
-    this.folder = folder;
+  private ColocatedWorkers(Path folder, String clusterId, String workerId) throws IOException {
+    this.folder = Files.createDirectories(folder);
     this.clusterId = clusterId;
+    this.own = note(workerId);
+    this.lock = FileChannel.open(own, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (lock.tryLock() == null) {
+      LOG.info("{} is locked; a second worker of this computer may help with the same run", own);
+    }
   }
 
   /**
@@ -27,18 +43,46 @@ public final class ColocatedWorkers {
    */
   public static ColocatedWorkers join(Path threadsFile, String clusterId, String workerId)
       throws IOException {
-    Path folder = threadsFile.resolveSibling(threadsFile.getFileName() + ".workers");
-    ColocatedWorkers neighbours = new ColocatedWorkers(folder, clusterId);
-    Files.createDirectories(folder);
-    Files.write(neighbours.note(workerId), new byte[0]);
-    return neighbours;
+    return new ColocatedWorkers(
+        threadsFile.resolveSibling(threadsFile.getFileName() + ".workers"), clusterId, workerId);
   }
 
-  public boolean contains(String workerId) {
+  /**
+   * Whether another worker computes on these cores for a run: its owner, or a living one with an
+   * earlier name. So the same process helps each time, and its code stays compiled.
+   */
+  public boolean anotherWorksFor(String owner) {
+    if (contains(owner)) {
+      return true;
+    }
+    try (Stream<Path> notes = Files.list(folder)) {
+      return notes.filter(note -> note.compareTo(own) < 0).anyMatch(ColocatedWorkers::isLocked);
+    } catch (IOException | UncheckedIOException e) {
+      LOG.debug("the other workers of this computer are unknown", e);
+      return false;
+    }
+  }
+
+  boolean contains(String workerId) {
     return Files.exists(note(workerId));
+  }
+
+  private static boolean isLocked(Path note) {
+    try (FileChannel channel = FileChannel.open(note)) {
+      return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+    } catch (OverlappingFileLockException inThisProcess) {
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Path note(String workerId) {
     return folder.resolve(URLEncoder.encode(workerId + "@" + clusterId, UTF_8));
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
   }
 }

@@ -9,7 +9,7 @@ public record ExchangeKeys(String runId, int attempt) {
    * Increase this when the messages or the arithmetic of a share change, so that workers of
    * different versions never meet.
    */
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
 
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 
@@ -58,11 +58,6 @@ public record ExchangeKeys(String runId, int attempt) {
     return prefix() + "fold:" + name;
   }
 
-  /** The list that wakes the owner when a helper has stored the result of a fold's job. */
-  String foldJobDone() {
-    return prefix() + "fold-job-done";
-  }
-
   /** The list that wakes a waiting helper when no job is open. */
   String jobsEnded() {
     return prefix() + "jobs-ended";
@@ -76,6 +71,11 @@ public record ExchangeKeys(String runId, int attempt) {
   /** The worker that does a job. All runs share this key, so that they do the job only once. */
   static String claim(String job) {
     return PREFIX + "claim:" + job;
+  }
+
+  /** The name of a helper's computer. */
+  static String computerOf(String workerId) {
+    return PREFIX + "computer:" + workerId;
   }
 
   private String prefix() {

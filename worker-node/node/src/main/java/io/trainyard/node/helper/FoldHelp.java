@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ public final class FoldHelp implements SharedJobs {
   private final FoldStore store;
   private final Function<Runnable, FoldLearner> loader;
   private final LongSupplier nanoTime;
+  private final Map<String, FoldJob> fetched = new ConcurrentHashMap<>();
   private @Nullable FoldLearner learner;
 
   /** The loader loads the dataset, and meanwhile calls the step that it is given. */
@@ -58,11 +60,17 @@ public final class FoldHelp implements SharedJobs {
     return Objects.requireNonNull(learner).jobsAtOnce();
   }
 
+  @Override
+  public void fetch(List<String> names) {
+    names.forEach(name -> store.job(name).ifPresent(job -> fetched.put(name, job)));
+  }
+
   /** A job whose start is gone is left to the owner, who has it. */
   @Override
   public void run(List<String> names, Runnable step) {
     Map<String, FoldJob> jobs = new LinkedHashMap<>();
-    names.forEach(name -> store.job(name).ifPresent(job -> jobs.put(name, job)));
+    names.forEach(
+        name -> Optional.ofNullable(fetched.remove(name)).ifPresent(job -> jobs.put(name, job)));
     Iterator<FoldResult> results =
         learn(
                 Objects.requireNonNull(learner),

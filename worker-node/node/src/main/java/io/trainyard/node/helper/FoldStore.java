@@ -10,7 +10,6 @@ import io.trainyard.engine.train.folds.FoldState;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -58,7 +57,6 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   void putResult(String name, FoldResult result) {
     String key = name + END;
     exchange.put(key, Json.bytes(new ResultHead(result.report(), put(key, result.end()))));
-    exchange.push(keys.foldJobDone(), new byte[0]);
   }
 
   Optional<FoldResult> result(String name) {
@@ -72,11 +70,6 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
 
   Optional<String> workerOf(String name) {
     return head(name + END, ResultHead.class).map(head -> head.report().worker());
-  }
-
-  /** Waits until a helper has stored a result, but not longer than the given time. */
-  void awaitResult(Duration patience) {
-    exchange.pop(keys.foldJobDone(), patience);
   }
 
   /** Deletes a job and its result, which would push the chunks of datasets out of Redis. */

@@ -5,21 +5,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
- * The helpers of an attempt, as their messages show them, and the number of workers that follows
- * from it. Times are monotonic nanoseconds. Not thread-safe.
+ * The helpers of an attempt, as their messages show them. Times are monotonic nanoseconds. Not
+ * thread-safe.
  */
 final class HelperAvailability {
   /** A helper that has been silent for so long counts as lost. */
   static final Duration SILENCE = Duration.ofSeconds(5);
-
-  /**
-   * After a loss, the run keeps its number of workers for so long and learns the missing shares
-   * itself. If the helper restarts meanwhile, the result stays the same to the bit.
-   */
-  static final Duration LOSS_TOLERANCE = Duration.ofSeconds(60);
 
   /** A late helper gets no work for so long; twice as long after each further time. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
@@ -31,7 +24,6 @@ final class HelperAvailability {
 
   private final int wanted;
   private final Map<String, Helper> helpers = new HashMap<>();
-  private long lastComplete;
 
   private record Helper(boolean ready, long seen, int late, long pausedUntil) {
     boolean isPresent(long now) {
@@ -48,8 +40,7 @@ final class HelperAvailability {
    *
    * @param wanted the largest number of helpers that the run can use
    */
-  HelperAvailability(long now, int wanted) {
-    this.lastComplete = now;
+  HelperAvailability(int wanted) {
     this.wanted = wanted;
   }
 
@@ -89,30 +80,8 @@ final class HelperAvailability {
   }
 
   /** A helper has left in an orderly way, so nobody waits for it. */
-  void left(String worker, long now) {
+  void left(String worker) {
     helpers.remove(worker);
-    lastComplete = now - LOSS_TOLERANCE.toNanos();
-  }
-
-  /**
-   * The number of workers for the next round, the owner included. It grows when another helper is
-   * ready, and falls when helpers have left or have been missing for a minute.
-   *
-   * @param current in the last round; 0 before the first
-   * @param most the largest number that the run can use
-   */
-  int workers(int current, int most, long now) {
-    int present = 1 + count(helper -> helper.isPresent(now));
-    int ready = 1 + count(helper -> helper.canLearn(now) && helper.isPresent(now));
-    if (current == 0) {
-      return Math.min(most, present);
-    }
-    if (present >= current) {
-      lastComplete = now;
-    }
-    boolean tolerated = now - lastComplete < LOSS_TOLERANCE.toNanos();
-    int fewest = tolerated ? current : present;
-    return Math.min(most, Math.max(fewest, ready));
   }
 
   /** The helpers that can learn a share now, the most reliable first. */
@@ -124,9 +93,5 @@ final class HelperAvailability {
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
         .toList();
-  }
-
-  private int count(Predicate<Helper> condition) {
-    return (int) helpers.values().stream().filter(condition).count();
   }
 }

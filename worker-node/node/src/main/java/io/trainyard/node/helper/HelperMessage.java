@@ -15,6 +15,9 @@ import java.io.UncheckedIOException;
   @JsonSubTypes.Type(value = HelperMessage.Learned.class, name = "learned"),
   @JsonSubTypes.Type(value = HelperMessage.Prepare.class, name = "prepare"),
   @JsonSubTypes.Type(value = HelperMessage.Learn.class, name = "learn"),
+  @JsonSubTypes.Type(value = HelperMessage.LearnOnward.class, name = "learn-onward"),
+  @JsonSubTypes.Type(value = HelperMessage.Changed.class, name = "changed"),
+  @JsonSubTypes.Type(value = HelperMessage.Rest.class, name = "rest"),
 })
 sealed interface HelperMessage {
   default byte[] encode() {
@@ -61,4 +64,24 @@ sealed interface HelperMessage {
    * @param iteration the iterations that the network has learned, over all epochs
    */
   record Learn(long number, Round round, int share, int iteration) implements HelperMessage {}
+
+  /**
+   * A share to learn after the change of the owner's parameters that comes with this message.
+   *
+   * @param number counts the messages of this kind to one helper
+   * @param fresh whether the change starts from zero, and not from the message before
+   */
+  record LearnOnward(long number, boolean fresh, Round round, int share) implements HelperMessage {}
+
+  /**
+   * Answers {@link LearnOnward}, and comes with the change that the share has made.
+   *
+   * @param nanos how long the learning took
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Changed(String worker, long number, double[] losses, long nanos)
+      implements HelperMessage {}
+
+  /** The owner has no further share for this helper, which should free the dataset. */
+  record Rest() implements HelperMessage {}
 }

@@ -1,16 +1,12 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
-import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +40,7 @@ public final class HelperSession implements Runnable {
   private volatile boolean stopped;
   private volatile @Nullable Long lastWork;
   private long lastOffer;
-  private volatile @Nullable HelperTraining training;
+  private volatile @Nullable ShareHelp training;
 
   public HelperSession(
       RunToHelp run,
@@ -81,9 +77,9 @@ public final class HelperSession implements Runnable {
           waitingSince = nanoTime.getAsLong();
         }
         offerHelp();
-        Optional<byte[]> job = exchange.pop(keys.helper(workerId), JOB_WAIT);
+        Optional<Parcel> job = Parcel.receive(exchange, keys.helper(workerId), JOB_WAIT);
         if (job.isPresent()) {
-          handle(HelperMessage.decode(job.get()));
+          handle(job.get());
         }
       }
       leave();
@@ -99,7 +95,8 @@ public final class HelperSession implements Runnable {
           .log("{} cannot help with this run", workerId);
       leave();
     } finally {
-      close();
+      stopped = true;
+      release();
     }
   }
 
@@ -129,9 +126,15 @@ public final class HelperSession implements Runnable {
     }
   }
 
-  private void handle(HelperMessage job) throws IOException {
-    if (job instanceof HelperMessage.Learn learn) {
-      learn(learn);
+  private void handle(Parcel parcel) throws IOException {
+    HelperMessage job = parcel.message();
+    if (job instanceof HelperMessage.Learn learn && training != null) {
+      training.learn(learn, () -> stopped);
+    } else if (job instanceof HelperMessage.LearnOnward learn && training != null) {
+      training.learn(learn, new QuantizedChange(parcel.payload()), () -> stopped);
+    } else if (job instanceof HelperMessage.Rest) {
+      release();
+      waitingSince = nanoTime.getAsLong();
     } else if (job instanceof HelperMessage.Prepare prepare && training == null) {
       prepare(prepare.window());
       send(new HelperMessage.Available(workerId, training != null));
@@ -139,7 +142,9 @@ public final class HelperSession implements Runnable {
   }
 
   private void prepare(int window) {
-    training = trainings.load(run, window, this::workStep);
+    training =
+        new ShareHelp(
+            trainings.load(run, window, this::workStep), workerId, exchange, keys, nanoTime);
   }
 
   /** Notes that this worker does something for the run, and returns whether it should stop. */
@@ -161,57 +166,14 @@ public final class HelperSession implements Runnable {
         && (training != null || (last != null && nanoTime.getAsLong() - last < WORK_PAUSE_NANOS));
   }
 
-  private void learn(HelperMessage.Learn job) throws IOException {
-    if (training == null || !fetchStart(job, training.network())) {
-      return;
-    }
-    Optional<double[]> losses = training.learner().learn(job.round(), job.share(), () -> stopped);
-    if (losses.isPresent()) {
-      storeResult(job, training.network().liveState());
-      send(new HelperMessage.Learned(workerId, job.number(), job.share(), losses.get()));
-    }
-  }
-
-  /**
-   * Returns false if the round is over, or Redis has evicted a part of its network. The network is
-   * then a mixture until the next round replaces it.
-   */
-  private boolean fetchStart(HelperMessage.Learn job, LearningNetwork network) {
-    NetworkState live = network.liveState();
-    FloatArray parameters = live.parameters();
-    FloatArray moments = live.updater();
-    boolean complete =
-        keys.parameters(job.number(), parameters.length()).fetch(exchange, parameters::put)
-            && keys.moments(job.number(), moments.length()).fetch(exchange, moments::put);
-    if (complete) {
-      network.restore(
-          new NetworkState(parameters, moments, job.iteration(), job.round().epoch() - 1));
-    }
-    return complete;
-  }
-
-  private void storeResult(HelperMessage.Learn job, NetworkState learned) {
-    int parameters = learned.parameters().length();
-    int moments = learned.updater().length();
-    AveragedNumbers result = new AveragedNumbers(learned);
-    if ((long) result.length() * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
-      // Redis has no room for both. A helper that has not read the start by now is late anyway.
-      StoredArray.delete(
-          exchange,
-          Stream.of(
-              keys.parameters(job.number(), parameters), keys.moments(job.number(), moments)));
-    }
-    keys.result(job.number(), job.share(), result.length()).store(exchange, result::get);
-  }
-
   private void send(HelperMessage message) {
     exchange.push(keys.owner(), message.encode());
   }
 
-  private void close() {
-    stopped = true;
+  private void release() {
     if (training != null) {
-      training.release().run();
+      training.release();
+      training = null;
     }
   }
 }

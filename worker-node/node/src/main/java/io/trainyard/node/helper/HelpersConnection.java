@@ -65,11 +65,15 @@ final class HelpersConnection {
     redis.run(() -> exchange.push(keys.helper(worker), packet));
   }
 
+  void send(String worker, Parcel parcel) {
+    redis.run(() -> parcel.send(exchange, keys.helper(worker)));
+  }
+
   /** The next message; empty if none arrives in time or Redis fails. */
-  Optional<HelperMessage> receive(Duration patience) {
+  Optional<Parcel> receive(Duration patience) {
     return redis
-        .ask(() -> exchange.pop(keys.owner(), patience))
-        .flatMap(packet -> packet.map(HelperMessage::decode));
+        .ask(() -> Parcel.receive(exchange, keys.owner(), patience))
+        .flatMap(parcel -> parcel);
   }
 
   /** Whether Redis has failed and is not tried yet. */

@@ -96,6 +96,11 @@ public final class JobBoard {
     exchange.push(keys.jobsEnded(), new byte[0]);
   }
 
+  /** How often a worker renews its claims. */
+  long renewalNanos() {
+    return claimTime.toNanos() / 5;
+  }
+
   /** Takes a job or renews the claim; false if another worker has it. */
   boolean claim(String job) {
     return exchange.claim(ExchangeKeys.claim(job), worker, claimTime);

@@ -1,6 +1,7 @@
 package io.trainyard.node.helper;
 
-import java.time.Duration;
+import io.trainyard.node.helper.ledger.JobTally;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -8,28 +9,38 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets the jobs of an attempt done: posts them for helpers, and does each that no other worker has
- * claimed. While Redis fails, it does them all. For the training thread.
+ * claimed. Then it races the others for their jobs, so a slow or lost helper delays nothing. While
+ * Redis fails, it does them all. For the training thread.
  */
 public final class JobOwner {
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Logger LOG = LoggerFactory.getLogger(JobOwner.class);
 
   private final JobBoard board;
   private final SharedJobs jobs;
   private final Listener listener;
   private final ExchangeBackoff redis;
   private final Set<String> open = new LinkedHashSet<>();
+  private final JobTally tally;
+  private final LongSupplier nanoTime;
+  private long began;
+  private long renewed;
+
+  /** Ends jobs whose result another worker has delivered first. */
+  private static final class OvertakenException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
 
   /** Follows the work. Each method may throw to stop it. */
   public interface Listener {
     /** Called about every second, or more often. */
     void step();
-
-    /** Waits, because other workers have claimed all open jobs. */
-    void await(Duration time);
 
     /** This worker is ready for its first job. */
     default void prepared() {}
@@ -37,7 +48,15 @@ public final class JobOwner {
     default void done(String job, String worker) {}
   }
 
-  public JobOwner(JobBoard board, SharedJobs jobs, Listener listener, LongSupplier nanoTime) {
+  public JobOwner(
+      JobBoard board,
+      SharedJobs jobs,
+      Listener listener,
+      WorkLedger ledger,
+      LongSupplier nanoTime) {
+    this.tally = new JobTally(ledger);
+    this.nanoTime = nanoTime;
+    this.began = nanoTime.getAsLong();
     this.board = board;
     this.jobs = jobs;
     this.listener = listener;
@@ -52,10 +71,12 @@ public final class JobOwner {
       post();
       jobs.prepare(this::step);
       listener.prepared();
+      began = nanoTime.getAsLong();
       while (!open.isEmpty()) {
         step();
         if (!doNext() && !open.isEmpty()) {
-          listener.await(CHECK_INTERVAL);
+          List<String> raced = last();
+          race(raced, () -> noteResults(raced) == 0);
         }
       }
     } finally {
@@ -73,15 +94,15 @@ public final class JobOwner {
     while (open.size() == wanted.size()) {
       step();
       // A result makes further jobs possible, which helpers can do while this worker is busy.
-      next().forEach(job -> jobs.doneBy(job).ifPresent(worker -> done(job, worker)));
-      if (open.size() == wanted.size() && !doNext() && open.size() == wanted.size()) {
-        listener.await(CHECK_INTERVAL);
+      if (noteResults(next()) == wanted.size() && !doNext() && open.size() == wanted.size()) {
+        race(last(), () -> noteResults(next()) < wanted.size());
       }
     }
   }
 
   void clear() {
     redis.run(board::clear);
+    tally.book(nanoTime.getAsLong() - began);
   }
 
   /** For other requests of the attempt, which are to pause together with those of this owner. */
@@ -116,8 +137,7 @@ public final class JobOwner {
       }
     }
     if (!claimed.isEmpty()) {
-      run(claimed);
-      claimed.forEach(job -> done(job, board.worker()));
+      runClaimed(claimed);
     }
     return !claimed.isEmpty();
   }
@@ -126,14 +146,58 @@ public final class JobOwner {
     return redis.ask(() -> board.claim(job)).orElse(true);
   }
 
-  private void run(List<String> claimed) {
+  /** Those that the others have begun last. */
+  private List<String> last() {
+    List<String> posted = next();
+    return posted.subList(Math.max(0, posted.size() - jobs.atOnce()), posted.size());
+  }
+
+  /** Returns how many of these jobs are still open. */
+  private long noteResults(List<String> names) {
+    for (String job : names) {
+      if (open.contains(job)) {
+        jobs.doneBy(job).ifPresent(worker -> done(job, worker));
+      }
+    }
+    return names.stream().filter(open::contains).count();
+  }
+
+  private void race(List<String> names, BooleanSupplier overtaken) {
     try {
-      jobs.run(
-          claimed,
+      run(
+          names,
           () -> {
             step();
-            claimed.forEach(this::claim);
+            if (overtaken.getAsBoolean()) {
+              throw new OvertakenException();
+            }
           });
+    } catch (OvertakenException e) {
+      LOG.debug("another worker was first with one of {}", names);
+    }
+  }
+
+  private void run(List<String> names, Runnable step) {
+    long from = nanoTime.getAsLong();
+    jobs.run(names, step);
+    double each = (double) (nanoTime.getAsLong() - from) / names.size();
+    names.forEach(job -> tally.addOwnTime(jobs.kindOf(job), each));
+    names.stream().filter(open::contains).toList().forEach(job -> done(job, board.worker()));
+  }
+
+  private void renew(List<String> claimed) {
+    listener.step();
+    if (nanoTime.getAsLong() - renewed >= board.renewalNanos()) {
+      renewed = nanoTime.getAsLong();
+      post();
+      claimed.forEach(this::claim);
+    }
+  }
+
+  private void runClaimed(List<String> claimed) {
+    try {
+      renewed = nanoTime.getAsLong();
+      run(claimed, () -> renew(claimed));
     } catch (RuntimeException e) {
       redis.run(() -> claimed.forEach(board::release));
       throw e;
@@ -142,6 +206,7 @@ public final class JobOwner {
 
   private void done(String job, String worker) {
     open.remove(job);
+    tally.count(jobs.kindOf(job), worker);
     listener.done(job, worker);
   }
 }

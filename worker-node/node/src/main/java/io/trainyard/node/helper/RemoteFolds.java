@@ -5,7 +5,8 @@ import io.trainyard.engine.train.folds.FoldJob;
 import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldResult;
 import io.trainyard.engine.train.folds.FoldWorkers;
-import java.time.Duration;
+import io.trainyard.node.helper.ledger.FoldContributions;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,11 +36,15 @@ public final class RemoteFolds implements FoldWorkers {
    * @param onMeasured receives what each worker has contributed lately
    */
   public RemoteFolds(
-      JobBoard board, FoldLearner learner, Consumer<RunWorkers> onMeasured, LongSupplier nanoTime) {
+      JobBoard board,
+      FoldLearner learner,
+      WorkLedger ledger,
+      Consumer<RunWorkers> onMeasured,
+      LongSupplier nanoTime) {
     Jobs jobs = new Jobs();
     this.store = board.foldStore();
     this.learner = learner;
-    this.owner = new JobOwner(board, jobs, jobs, nanoTime);
+    this.owner = new JobOwner(board, jobs, jobs, ledger, nanoTime);
     this.contributions = new FoldContributions(nanoTime);
     this.onMeasured = onMeasured;
     this.nanoTime = nanoTime;
@@ -132,11 +137,6 @@ public final class RemoteFolds implements FoldWorkers {
       if (stopped.getAsBoolean()) {
         throw new HelpStoppedException();
       }
-    }
-
-    @Override
-    public void await(Duration time) {
-      owner.redis().run(() -> store.awaitResult(time));
     }
   }
 }

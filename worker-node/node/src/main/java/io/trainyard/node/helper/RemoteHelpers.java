@@ -4,6 +4,8 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.node.helper.ledger.WorkLedger;
+import io.trainyard.node.helper.ledger.WorkerContributions;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,14 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The helpers of one attempt, seen from its owner. Without Redis or helpers, the owner learns all
- * shares itself. For the training thread.
+ * The helpers of an attempt with a fixed number of workers, seen from its owner. It learns missing
+ * shares itself, with the same bits. For the training thread.
  */
 public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteHelpers.class);
-
-  /** Time for free workers to offer their help before the first round. */
-  private static final Duration FIRST_OFFERS = Duration.ofMillis(700);
 
   private static final long CHECK_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -32,8 +31,8 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   private static final long LONGEST_WAIT_NANOS = Duration.ofMillis(500).toNanos();
 
   private final HelpersConnection connection;
-  private final WorkerLimit limit;
-  private final String owner;
+  private final int workers;
+  private final WorkLedger ledger;
   private final SharedData data;
   private final Consumer<RunWorkers> listener;
   private final LongSupplier nanoTime;
@@ -41,7 +40,6 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   private final WorkerContributions statistics = new WorkerContributions();
   private final Map<Integer, String> learners = new HashMap<>();
   private final Map<Integer, double[]> answers = new HashMap<>();
-  private final long opened;
   private long round;
   private long nextCheck;
 
@@ -53,40 +51,32 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   public RemoteHelpers(
       WorkerExchange exchange,
       ExchangeKeys keys,
-      WorkerLimit limit,
-      String owner,
+      int workers,
+      WorkLedger ledger,
       SharedData data,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
-    this.limit = limit;
-    this.owner = owner;
+    this.workers = workers;
+    this.ledger = ledger;
     this.data = data;
     this.listener = listener;
     this.nanoTime = nanoTime;
-    this.opened = nanoTime.getAsLong();
-    this.nextCheck = opened;
-    this.roster = new HelperAvailability(opened, limit.most() - 1);
+    this.nextCheck = nanoTime.getAsLong();
+    this.roster = new HelperAvailability(workers - 1);
   }
 
   @Override
   public int sharesOfNextRound(int current) {
-    if (limit.most() == 1) {
+    if (workers == 1) {
       return 1;
-    }
-    if (current == 0 && !limit.fixed()) {
-      readMessagesUntil(opened + FIRST_OFFERS.toNanos());
     }
     long now = nanoTime.getAsLong();
     if (now >= nextCheck) {
-      readMessagesUntil(now);
+      readMessages();
       nextCheck = now + CHECK_INTERVAL_NANOS;
     }
-    int shares = limit.fixed() ? limit.most() : roster.workers(current, limit.most(), now);
-    if (shares == 1 && current > 1) {
-      listener.accept(new RunWorkers(1, 0, List.of()));
-    }
-    return shares;
+    return workers;
   }
 
   @Override
@@ -95,7 +85,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
     answers.clear();
     learners.clear();
     for (int share = 0; share < next.shares(); share++) {
-      learners.put(share, owner);
+      learners.put(share, ledger.owner());
     }
     List<String> ready = roster.ready(nanoTime.getAsLong());
     int taken = Math.min(ready.size(), next.shares() - 1);
@@ -114,14 +104,14 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   @Override
   public Optional<double[]> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
-    String helper = learners.getOrDefault(share, owner);
+    String helper = learners.getOrDefault(share, ledger.owner());
     if (awaitAnswer(share, patience, stopped) && connection.fetchResult(round, share, parameters)) {
       roster.learned(helper, nanoTime.getAsLong());
       return Optional.ofNullable(answers.get(share));
     }
     LOG.info("{} is late with its share of a run", helper);
     roster.late(helper, nanoTime.getAsLong());
-    learners.put(share, owner);
+    learners.put(share, ledger.owner());
     return Optional.empty();
   }
 
@@ -129,7 +119,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
     long deadline = nanoTime.getAsLong() + patience.toNanos();
     while (!answers.containsKey(share)) {
       long left = deadline - nanoTime.getAsLong();
-      Optional<HelperMessage> message =
+      Optional<Parcel> message =
           connection.receive(Duration.ofNanos(Math.max(0, Math.min(left, LONGEST_WAIT_NANOS))));
       message.ifPresent(this::handle);
       if (message.isEmpty() && (left <= 0 || connection.isPaused() || stopped.getAsBoolean())) {
@@ -139,15 +129,16 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
     return true;
   }
 
-  private void readMessagesUntil(long deadline) {
-    Optional<HelperMessage> message;
+  private void readMessages() {
+    Optional<Parcel> message;
     do {
-      message = connection.receive(Duration.ofNanos(Math.max(0, deadline - nanoTime.getAsLong())));
+      message = connection.receive(Duration.ZERO);
       message.ifPresent(this::handle);
     } while (message.isPresent());
   }
 
-  private void handle(HelperMessage message) {
+  private void handle(Parcel parcel) {
+    HelperMessage message = parcel.message();
     long now = nanoTime.getAsLong();
     if (message instanceof HelperMessage.Available available) {
       roster.seen(available.worker(), available.ready(), now);
@@ -155,7 +146,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
         connection.send(available.worker(), new HelperMessage.Prepare(data.window()));
       }
     } else if (message instanceof HelperMessage.Left left) {
-      roster.left(left.worker(), now);
+      roster.left(left.worker());
     } else if (message instanceof HelperMessage.Learned learned) {
       roster.seen(learned.worker(), /* ready= */ true, now);
       if (learned.round() == round) {
@@ -168,12 +159,13 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
 
   @Override
   public void roundDone(RoundTimes times) {
+    learners.values().forEach(worker -> ledger.addWork(worker, (double) times.nanos()));
     statistics.add(times, learners, data.batchSize()).ifPresent(listener);
   }
 
   @Override
   public void close() {
-    if (limit.most() > 1) {
+    if (workers > 1) {
       connection.clear();
     }
   }

@@ -16,20 +16,27 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
    * Chooses a run for a free worker; the free workers spread over the running runs.
    *
    * @param current the run that it helps with now, which it keeps as long as possible
-   * @param sharesCores whether the worker with this id computes on the same cores. Its threads use
-   *     them better than a helper, so its run gets one only if it asks for a number of workers
+   * @param neighbourWorksFor see {@link ColocatedWorkers#anotherWorksFor}. Threads use cores better
+   *     than a further worker, so such a computer helps only runs that ask for a number of workers
    * @return empty if no other worker's run can use it
    */
   public static Optional<RunToHelp> choose(
       RunRegistry registry,
       String workerId,
-      Predicate<String> sharesCores,
+      Predicate<String> neighbourWorksFor,
       Optional<RunToHelp> current) {
+    boolean coresTaken =
+        registry
+            .dispatchedRuns()
+            .anyMatch(
+                run ->
+                    run.phase() instanceof RunPhase.Owned owned
+                        && neighbourWorksFor.test(owned.owner().workerId()));
     List<RunToHelp> candidates =
         registry
             .dispatchedRuns()
             .sorted(Comparator.comparing(Run::submittedOffset))
-            .flatMap(run -> of(run, workerId, sharesCores).stream())
+            .flatMap(run -> of(run, workerId, coresTaken).stream())
             .toList();
     if (candidates.isEmpty() || current.filter(candidates::contains).isPresent()) {
       return candidates.isEmpty() ? Optional.empty() : current;
@@ -38,13 +45,13 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
     return Optional.of(candidates.get(Math.floorMod(workerId.hashCode(), candidates.size())));
   }
 
-  private static Optional<RunToHelp> of(Run run, String workerId, Predicate<String> sharesCores) {
+  private static Optional<RunToHelp> of(Run run, String workerId, boolean coresTaken) {
     Integer workers = run.spec().workers();
     if (run.phase() instanceof RunPhase.Owned owned
         && run.datasetId() != null
         && owned.intent() == RunPhase.Intent.RUN
         && !owned.owner().workerId().equals(workerId)
-        && (workers == null ? !sharesCores.test(owned.owner().workerId()) : workers > 1)) {
+        && (workers == null ? !coresTaken : workers > 1)) {
       return Optional.of(new RunToHelp(run.id(), owned.attempt(), run.spec(), run.datasetId()));
     }
     return Optional.empty();

@@ -22,6 +22,17 @@ public interface SharedJobs extends AutoCloseable {
    */
   void prepare(Runnable step);
 
+  /**
+   * Gets what these jobs will read, so that {@link #run} does not wait for the network. A helper
+   * calls this, {@link #contains} and {@link #doneBy} on another thread, also while other jobs run.
+   */
+  default void fetch(List<String> jobs) {}
+
+  /** The same for jobs that take about equally long. */
+  default String kindOf(String job) {
+    return "";
+  }
+
   /** How many jobs this worker takes at a time, after {@link #prepare}. */
   default int atOnce() {
     return 1;

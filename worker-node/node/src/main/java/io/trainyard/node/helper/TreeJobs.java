@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -35,9 +36,9 @@ public final class TreeJobs implements SharedJobs {
   }
 
   /** For the owner: gets all jobs done, unless the listener throws. */
-  public Map<TreeLearner.Job, Trees> finish(JobOwner.Listener listener) {
+  public Map<TreeLearner.Job, Trees> finish(JobOwner.Listener listener, WorkLedger ledger) {
     prepare(listener::step);
-    owner = new JobOwner(board, this, listener, nanoTime);
+    owner = new JobOwner(board, this, listener, ledger, nanoTime);
     owner.finish(jobs.keySet());
     return grown;
   }
@@ -50,6 +51,11 @@ public final class TreeJobs implements SharedJobs {
   @Override
   public Optional<String> doneBy(String job) {
     return owner == null ? worker(job) : owner.redis().ask(() -> fetch(job)).flatMap(by -> by);
+  }
+
+  @Override
+  public String kindOf(String job) {
+    return Objects.requireNonNull(jobs.get(job)).kind().key();
   }
 
   private Optional<String> worker(String job) {

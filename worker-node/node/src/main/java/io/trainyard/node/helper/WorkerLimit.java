@@ -13,10 +13,10 @@ public record WorkerLimit(int most, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
   /** With fewer items per worker, small steps would take longer than they save. */
-  private static final int FEWEST_ITEMS = 16;
+  private static final int FEWEST_ITEMS = 12;
 
-  /** Below this number of iterations per epoch, a training is over before helpers are ready. */
-  private static final int FEWEST_ITERATIONS = 100;
+  /** A round ends with its epoch, so an epoch needs the iterations of one. */
+  private static final int FEWEST_ITERATIONS = 20;
 
   /**
    * Parameters times learned items: a table with less work takes only seconds. Its loss is then
@@ -24,6 +24,9 @@ public record WorkerLimit(int most, boolean fixed) {
    * round.
    */
   private static final double LEAST_WORK_OF_TABLE = 1e11;
+
+  /** The owner keeps the parameters as each helper knows them: 256 MB for all. */
+  private static final long MOST_REPLICATED = 64_000_000;
 
   /**
    * Returns the limit for a training.
@@ -39,9 +42,11 @@ public record WorkerLimit(int most, boolean fixed) {
       long largest = Math.min(batchSize, job.training().items());
       return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
     }
+    long replicas = MOST_REPLICATED / job.layout().parameters();
     return isShort(job)
         ? ONE
-        : new WorkerLimit((int) Math.min(room, Math.max(1, batchSize / FEWEST_ITEMS)), false);
+        : new WorkerLimit(
+            (int) Math.min(1 + replicas, Math.max(1, batchSize / FEWEST_ITEMS)), false);
   }
 
   private static boolean isShort(TrainingJob job) {

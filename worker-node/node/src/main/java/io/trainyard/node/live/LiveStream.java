@@ -94,7 +94,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     broadcaster.forgetChangesBefore(2 * first);
   }
 
-  /** Starts to read; clients can subscribe a moment later. */
+  /** Starts to read. Otherwise the first subscription does so, and takes a moment longer. */
   public void start() {
     tailReader.start();
   }
@@ -109,8 +109,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     EventIdCodec idCodec = new EventIdCodec(clusterId, scope);
     StreamCursor resumed = lastEventId == null ? null : idCodec.read(lastEventId).orElse(null);
     StreamCursor start =
-        catchUp
-            .startCursor(scope)
+        (tailReader.awaitStart() ? catchUp.startCursor(scope) : Optional.<StreamCursor>empty())
             .orElseThrow(
                 () ->
                     new TrainyardException(

@@ -27,6 +27,7 @@ final class TelemetryTailReader implements AutoCloseable {
   private final LiveEventDecoder decoder;
   private final LogReader reader;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final CountDownLatch started = new CountDownLatch(1);
   private final Thread thread;
 
   TelemetryTailReader(RecordLog log, LiveEventBroadcaster broadcaster, LiveEventDecoder decoder) {
@@ -36,12 +37,27 @@ final class TelemetryTailReader implements AutoCloseable {
     this.thread = NamedThreads.daemon("live-tail", this::run);
   }
 
-  void start() {
-    thread.start();
+  synchronized void start() {
+    if (thread.getState() == Thread.State.NEW && closed.getCount() > 0) {
+      thread.start();
+    }
+  }
+
+  /**
+   * Starts if need be, and returns whether it has found the end of the log within a few seconds.
+   */
+  boolean awaitStart() {
+    start();
+    try {
+      return started.await(10, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     closed.countDown();
     if (thread.isAlive()) {
       reader.wakeup();
@@ -95,6 +111,7 @@ final class TelemetryTailReader implements AutoCloseable {
           at.set(StreamSources.sourceOf(partition), end);
         });
     broadcaster.startAt(at);
+    started.countDown();
   }
 
   private void publish(LogRecord record) {

@@ -126,6 +126,13 @@ public final class MetricNames {
   /** Images that this worker trains on per second. */
   public static final String RUN_SPEED = "trainyard.run.images.per.second";
 
+  /** What a computer has done for this worker's runs, in the time that this worker would need. */
+  public static final String SHARED_WORK = "trainyard.shared.work.seconds";
+
+  /** By how much a computer has shortened this worker's runs. */
+  public static final String SHARED_SAVED = "trainyard.shared.saved.seconds";
+
+  public static final String COMPUTER = "computer";
   public static final String RUN = "run";
   public static final String MODEL = "model";
 

@@ -21,8 +21,8 @@ public interface TrainingBackend {
    */
   default void help(UnaryOperator<Optional<RunToHelp>> choice) {}
 
-  /** Whether the threads of that worker compute on the same cores as those of this one. */
-  default boolean sharesCoresWith(String workerId) {
+  /** Whether that worker's runs get the cores of this computer through another of its workers. */
+  default boolean neighbourWorksFor(String workerId) {
     return false;
   }
 

@@ -170,7 +170,7 @@ public final class WorkerCore {
     backend.help(
         current ->
             free
-                ? RunToHelp.choose(registry, owner.workerId(), backend::sharesCoresWith, current)
+                ? RunToHelp.choose(registry, owner.workerId(), backend::neighbourWorksFor, current)
                 : Optional.empty());
   }
 

@@ -15,6 +15,7 @@ import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobHelper;
 import io.trainyard.node.helper.JobOwner;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.blob.EmbeddingKey;
 import io.trainyard.store.blob.EmbeddingRows;
 import io.trainyard.store.blob.EmbeddingTable;
@@ -226,7 +227,7 @@ class EncodingIT {
         help(
             "worker-2",
             null,
-            Duration.ofMillis(300),
+            LONG_CLAIM,
             () -> {
               frozen.set(true);
               waitFor(helpersStopped::get);
@@ -259,7 +260,7 @@ class EncodingIT {
   }
 
   @Test
-  void twoRunsOnTheSameDataEncodeEachItemOnce() {
+  void twoRunsOnTheSameDataShareTheirJobs() {
     Set<String> working = ConcurrentHashMap.newKeySet();
     Function<String, List<String>> run =
         worker ->
@@ -271,10 +272,11 @@ class EncodingIT {
                 });
     Future<List<String>> other = others.submit(() -> run.apply("worker-2"));
 
-    assertThat(run.apply("worker-1")).contains("worker-1", "worker-2");
+    assertThat(run.apply("worker-1")).hasSize(6);
 
     assertThat(other).succeedsWithin(LIMIT);
-    assertThat(pictures.itemsEncoded).hasValue(55);
+    // Both may do the last job, which has up to twelve items.
+    assertThat(pictures.itemsEncoded).hasValueBetween(55, 55 + 12);
   }
 
   @Test
@@ -303,6 +305,7 @@ class EncodingIT {
               new JobBoard(exchange, keys, worker, LONG_CLAIM),
               dataset,
               listener(workers),
+              new WorkLedger(worker, id -> id, line -> {}),
               System::nanoTime)
           .finish(dataset.missing(() -> {}).keySet());
     }
@@ -315,11 +318,6 @@ class EncodingIT {
       @Override
       public void step() {
         assertThat(System.nanoTime() - deadline).as("time beyond the limit").isNegative();
-      }
-
-      @Override
-      public void await(Duration time) {
-        assertThat(time).isLessThan(JobBoard.CLAIM_TIME);
       }
 
       @Override
@@ -336,7 +334,9 @@ class EncodingIT {
   private Future<?> help(
       String worker, @Nullable Integer workers, Duration claim, Runnable beforeItems) {
     JobBoard board = new JobBoard(exchange, new ExchangeKeys(runId + "worker-1", 1), worker, claim);
-    JobHelper helper = new JobHelper(board, workers, () -> pictures.on(worker, table, beforeItems));
+    JobHelper helper =
+        new JobHelper(
+            board, workers, () -> pictures.on(worker, table, beforeItems), System::nanoTime);
     return others.submit(
         () -> waitFor(() -> helpersStopped.get() || helper.workOffJobs(helpersStopped::get)));
   }

@@ -31,4 +31,16 @@ class ColocatedWorkersTest {
 
     assertThat(join("threads", "joined", "laptop-worker-1").contains("worker-1")).isFalse();
   }
+
+  @Test
+  void onlyTheFirstLivingWorkerHelpsOtherComputers() throws IOException {
+    try (ColocatedWorkers second = join("threads", "a", "laptop-worker-2")) {
+      try (ColocatedWorkers first = join("threads", "a", "laptop-worker-1")) {
+        assertThat(first.anotherWorksFor("worker-1")).isFalse();
+        assertThat(first.anotherWorksFor("laptop-worker-2")).isTrue();
+        assertThat(second.anotherWorksFor("worker-1")).isTrue();
+      }
+      assertThat(second.anotherWorksFor("worker-1")).isFalse();
+    }
+  }
 }

@@ -8,51 +8,10 @@ import org.junit.jupiter.api.Test;
 class HelperAvailabilityTest {
   private static final int MOST = 8;
 
-  private final HelperAvailability roster = new HelperAvailability(0, MOST - 1);
+  private final HelperAvailability roster = new HelperAvailability(MOST - 1);
 
   private static long at(double seconds) {
     return (long) (seconds * 1e9);
-  }
-
-  @Test
-  void theFirstRoundCountsHelpersThatStillLoadTheData() {
-    roster.seen("worker-2", false, at(0.1));
-    roster.seen("worker-3", true, at(0.1));
-
-    assertThat(roster.workers(0, MOST, at(0.2))).isEqualTo(3);
-    assertThat(roster.workers(0, 2, at(0.2))).isEqualTo(2);
-    assertThat(roster.ready(at(0.2))).containsExactly("worker-3");
-  }
-
-  @Test
-  void growsWhenAnotherHelperIsReady() {
-    roster.seen("worker-2", false, at(10));
-    assertThat(roster.workers(1, MOST, at(10))).isEqualTo(1);
-
-    roster.seen("worker-2", true, at(12));
-
-    assertThat(roster.workers(1, MOST, at(12))).isEqualTo(2);
-  }
-
-  @Test
-  void keepsTheNumberForAMinuteAfterALoss() {
-    roster.seen("worker-2", true, at(10));
-    assertThat(roster.workers(2, MOST, at(10))).isEqualTo(2);
-
-    assertThat(roster.ready(at(16))).isEmpty();
-    assertThat(roster.workers(2, MOST, at(69))).isEqualTo(2);
-    assertThat(roster.workers(2, MOST, at(70))).isEqualTo(1);
-  }
-
-  @Test
-  void shrinksAtOnceWhenAHelperLeaves() {
-    roster.seen("worker-2", true, at(10));
-    roster.seen("worker-3", true, at(10));
-    assertThat(roster.workers(3, MOST, at(10))).isEqualTo(3);
-
-    roster.left("worker-2", at(11));
-
-    assertThat(roster.workers(3, MOST, at(11))).isEqualTo(2);
   }
 
   @Test
@@ -74,5 +33,16 @@ class HelperAvailabilityTest {
     roster.late("worker-2", at(27));
     roster.seen("worker-2", true, at(32));
     assertThat(roster.ready(at(32))).containsExactly("worker-2");
+  }
+
+  @Test
+  void aHelperThatLoadsIsSilentOrHasLeftGetsNoShare() {
+    roster.seen("loading", false, at(10));
+    roster.seen("silent", true, at(4));
+    roster.seen("left", true, at(10));
+    roster.seen("ready", true, at(10));
+    roster.left("left");
+
+    assertThat(roster.ready(at(10))).containsExactly("ready");
   }
 }

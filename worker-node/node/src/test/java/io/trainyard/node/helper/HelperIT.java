@@ -20,6 +20,7 @@ import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.cache.WorkerExchange;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.redis.RedisSettings;
@@ -159,8 +160,8 @@ class HelperIT {
             new RemoteHelpers(
                 exchange,
                 new ExchangeKeys(runId, 1),
-                WorkerLimit.of(2, job),
-                "worker-1",
+                2,
+                new WorkLedger("worker-1", id -> id, line -> {}),
                 SharedData.of(job),
                 reports::add,
                 this::ownersTime)) {
@@ -172,7 +173,7 @@ class HelperIT {
   }
 
   /** Items of 12 random bytes, whose class is the size of the first one. */
-  private static InMemorySplitData items(int count, long seed) {
+  static InMemorySplitData items(int count, long seed) {
     Random random = new Random(seed);
     ByteBuffer raw = ByteBuffer.allocate(count * (Short.BYTES + INPUTS));
     byte[] item = new byte[INPUTS];

@@ -20,6 +20,7 @@ import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.cache.WorkerExchange;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.redis.RedisSettings;
@@ -91,8 +92,8 @@ final class LargeRunMain implements TrainingListener {
         new RemoteHelpers(
             exchange,
             keys,
-            WorkerLimit.of(2, job),
-            "worker-1",
+            2,
+            new WorkLedger("worker-1", id -> id, line -> {}),
             SharedData.of(job),
             workers ->
                 workers

@@ -6,6 +6,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -21,22 +22,13 @@ class RemoteHelpersTest {
 
   @Test
   void aFixedNumberOfWorkersHoldsIfFewerExist() {
-    RemoteHelpers helpers = helpers(new WorkerLimit(8, true));
+    RemoteHelpers helpers = helpers(8);
     tell(new HelperMessage.Available("worker-2", true));
 
     int shares = helpers.sharesOfNextRound(0);
 
     assertThat(shares).isEqualTo(8);
     assertThat(helpers.start(round(shares), NETWORK)).isEqualTo(1);
-  }
-
-  @Test
-  void withoutAFixedNumberOnlyExistingWorkersCount() {
-    RemoteHelpers helpers = helpers(new WorkerLimit(8, false));
-    tell(new HelperMessage.Available("worker-2", true));
-    tell(new HelperMessage.Available("worker-3", false));
-
-    assertThat(helpers.sharesOfNextRound(0)).isEqualTo(3);
   }
 
   @Test
@@ -94,31 +86,12 @@ class RemoteHelpersTest {
         .isEqualTo(losses);
   }
 
-  /** The run goes on with fewer workers instead of waiting for the slow one in each round. */
-  @Test
-  void aWorkerThatIsAlwaysTooSlowNoLongerCounts() {
-    RemoteHelpers helpers = helpers(new WorkerLimit(8, false));
-    tell(new HelperMessage.Available("worker-2", true));
-    int shares = helpers.sharesOfNextRound(0);
-    assertThat(shares).isEqualTo(2);
-
-    for (int second = 0; second < 150; second++) {
-      helpers.start(round(shares), NETWORK);
-      parameter(helpers, 1);
-      exchange.clock.addAndGet(Duration.ofSeconds(1).toNanos());
-      tell(new HelperMessage.Available("worker-2", true));
-      shares = helpers.sharesOfNextRound(shares);
-    }
-
-    assertThat(shares).isEqualTo(1);
-  }
-
-  private RemoteHelpers helpers(WorkerLimit limit) {
+  private RemoteHelpers helpers(int count) {
     return new RemoteHelpers(
         exchange,
         KEYS,
-        limit,
-        "worker-1",
+        count,
+        new WorkLedger("worker-1", id -> id, line -> {}),
         new SharedData(32, 0),
         workers -> {},
         exchange.clock::get);
@@ -129,7 +102,7 @@ class RemoteHelpersTest {
   }
 
   private RemoteHelpers ready(int workers) {
-    RemoteHelpers helpers = helpers(new WorkerLimit(workers, true));
+    RemoteHelpers helpers = helpers(workers);
     for (int worker = 2; worker <= workers; worker++) {
       tell(new HelperMessage.Available("worker-" + worker, true));
     }

@@ -51,7 +51,8 @@ class RunToHelpTest {
     assertThat(chooseBeside("worker-1")).isEmpty();
 
     scenario.running("b", second);
-    assertThat(chooseBeside("worker-1")).contains("b");
+    assertThat(chooseBeside("worker-1")).as("the cores are taken").isEmpty();
+    assertThat(chooseBeside("worker-4")).isPresent();
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
@@ -46,6 +47,7 @@ class TreeJobsIT {
   /** Each reading is a second later, so each tree is followed by a step. */
   private final AtomicLong nanos = new AtomicLong();
 
+  private final WorkLedger ledger = new WorkLedger("worker-1", id -> id, line -> {});
   private RedisExchange exchange;
 
   @BeforeEach
@@ -66,7 +68,7 @@ class TreeJobsIT {
     helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
 
     Map<TreeLearner.Job, Trees> grown =
-        jobs("worker-1", System::nanoTime).finish(listener(() -> {}));
+        jobs("worker-1", System::nanoTime).finish(listener(() -> {}), ledger);
 
     assertThat(workers).containsExactlyInAnyOrder("worker-2", "worker-1", "worker-1", "worker-1");
     assertThat(grown).containsOnlyKeys(learner.jobs());
@@ -87,7 +89,8 @@ class TreeJobsIT {
             });
     TreeJobs owner = jobs("worker-1", () -> nanos.addAndGet(1_000_000_000));
 
-    assertThatThrownBy(() -> owner.finish(stopping)).isInstanceOf(HelpStoppedException.class);
+    assertThatThrownBy(() -> owner.finish(stopping, ledger))
+        .isInstanceOf(HelpStoppedException.class);
 
     JobBoard other = board("worker-2");
     assertThat(workers).isEmpty();
@@ -99,11 +102,6 @@ class TreeJobsIT {
       @Override
       public void step() {
         onStep.run();
-      }
-
-      @Override
-      public void await(Duration time) {
-        throw new AssertionError("no other worker has claimed a job");
       }
 
       @Override

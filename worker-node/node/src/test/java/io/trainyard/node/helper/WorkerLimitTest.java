@@ -31,7 +31,7 @@ class WorkerLimitTest {
   void smallDatasetsAndBatchesUseOneWorker() {
     assertThat(WorkerLimit.of(null, job(40, 8)).most()).isEqualTo(1);
     assertThat(WorkerLimit.of(null, job(48_000_000, 16)).most()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).most()).isEqualTo(8);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).most()).isEqualTo(10);
   }
 
   @Test
@@ -46,7 +46,7 @@ class WorkerLimitTest {
     assertThat(large.layout().parameters())
         .isBetween(25_000_001L, NetworkLayout.MAX_TRAINABLE_PARAMETERS);
     assertThat(WorkerLimit.of(8, large)).isEqualTo(new WorkerLimit(4, true));
-    assertThat(WorkerLimit.of(null, large)).isEqualTo(new WorkerLimit(4, false));
+    assertThat(WorkerLimit.of(null, large)).isEqualTo(new WorkerLimit(3, false));
   }
 
   private static TrainingJob job(long items, int batch) {

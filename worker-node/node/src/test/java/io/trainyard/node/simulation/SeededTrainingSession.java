@@ -11,7 +11,7 @@ import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
 import io.trainyard.node.helper.SharedData;
-import io.trainyard.node.helper.WorkerLimit;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
@@ -42,7 +42,7 @@ final class SeededTrainingSession implements TrainingSession {
   private final SentMetrics metrics;
   private final Random random;
   private final Learning learning;
-  private final WorkerLimit limit;
+  private final int shares;
   private @Nullable RemoteHelpers helpers;
   private @Nullable SimulatedRounds rounds;
   private @Nullable RunWorkers workers;
@@ -85,7 +85,8 @@ final class SeededTrainingSession implements TrainingSession {
     this.random = cluster.random();
     this.learning = learning;
     Integer wanted = attemptSpec.spec().workers();
-    this.limit = new WorkerLimit(wanted == null ? MOST_WORKERS : wanted, wanted != null);
+    // Shares that follow the speed are not repeatable, so the invariants could not check them.
+    this.shares = wanted == null ? MOST_WORKERS : wanted;
     this.weights =
         VirtualWeights.fresh(
             attemptSpec.runId(), attemptSpec.spec().hyperparameters().learningRate());
@@ -123,7 +124,7 @@ final class SeededTrainingSession implements TrainingSession {
   }
 
   private boolean isAlone() {
-    return limit.most() == 1;
+    return shares == 1;
   }
 
   @Override
@@ -175,8 +176,8 @@ final class SeededTrainingSession implements TrainingSession {
         new RemoteHelpers(
             learning.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
-            limit,
-            learning.workerId(),
+            shares,
+            new WorkLedger(learning.workerId(), id -> id, line -> {}),
             new SharedData(1, 0),
             now -> workers = now,
             process::nanoTime);

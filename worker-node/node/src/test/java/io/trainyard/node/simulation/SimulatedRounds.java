@@ -60,7 +60,7 @@ final class SimulatedRounds {
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner
-          .learn(round, stopped)
+          .learn(round, Collections.emptyIterator(), stopped)
           .map(learned -> from.learned(network, learned.size(), workers.changes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -38,4 +38,9 @@ final class VirtualShareLearner implements ShareLearner {
   public int itemsOf(Round round, int iteration) {
     return BATCH;
   }
+
+  @Override
+  public long typicalStepNanos() {
+    throw new AssertionError("equal shares need no measurement");
+  }
 }

@@ -11,6 +11,7 @@ import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
 import io.trainyard.node.dataset.upload.StagingConfig;
+import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
 import io.trainyard.store.Stores;
@@ -51,6 +52,7 @@ public final class RealWorker {
         EngineTrainingBackend.TrainingResources resources =
             new EngineTrainingBackend.TrainingResources(
                 "worker-1",
+                new ComputerNames(stores.exchange(), "worker-1", "desk"),
                 data,
                 blobs,
                 telemetry,

@@ -8,6 +8,7 @@ import io.trainyard.store.HealthCheck;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobReferences;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cache.CheckedExchange;
 import io.trainyard.store.cache.ChunkCache;
 import io.trainyard.store.cache.WorkerExchange;
 import io.trainyard.store.cassandra.CassandraBlobs;
@@ -119,7 +120,7 @@ public final class ClusterStores implements Stores {
 
   @Override
   public WorkerExchange exchange() {
-    return exchange;
+    return new CheckedExchange(exchange);
   }
 
   @Override

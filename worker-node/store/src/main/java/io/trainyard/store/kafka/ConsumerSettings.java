@@ -56,6 +56,8 @@ final class ConsumerSettings {
         CooperativeStickyAssignor.class.getName(),
         "session.timeout.ms",
         SESSION_TIMEOUT_MS,
+        "fetch.max.wait.ms",
+        LONG_FETCH_WAIT_MS,
         "heartbeat.interval.ms",
         2_000,
         "max.poll.interval.ms",

@@ -90,12 +90,14 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   @Override
   public boolean claim(String key, String holder, Duration time) {
     byte[] name = holder.getBytes(StandardCharsets.UTF_8);
-    if (ask(redis -> redis.set(key, name, SetArgs.Builder.nx().px(time))) != null) {
-      return true;
+    // The commands run in their order, so only one answer has to cross a slow link.
+    send(redis -> redis.set(key, name, SetArgs.Builder.nx().px(time)));
+    boolean held = Arrays.equals(ask(redis -> redis.get(key)), name);
+    if (held) {
+      // If the key has changed hands meanwhile, a job is done twice, which does no harm.
+      send(redis -> redis.pexpire(key, time));
     }
-    // If the key changes hands between these commands, a job is done twice, which does no harm.
-    return Arrays.equals(ask(redis -> redis.get(key)), name)
-        && Boolean.TRUE.equals(ask(redis -> redis.pexpire(key, time)));
+    return held;
   }
 
   private <T> @Nullable T ask(Function<RedisCommands<String, byte[]>, T> command) {

@@ -16,6 +16,9 @@ import java.time.Duration;
 public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(250);
 
+  /** Four chunks at 2 Mbit/s. Asking Cassandra sooner would fetch them twice over the same link. */
+  public static final Duration SLOW_LINK_TIMEOUT = Duration.ofSeconds(90);
+
   /** The address for the Redis client, with this timeout for commands. */
   public RedisURI address(Duration commandTimeout) {
     RedisURI address = RedisURI.create(uri);

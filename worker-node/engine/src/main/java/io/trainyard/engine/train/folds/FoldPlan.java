@@ -33,6 +33,10 @@ record FoldPlan(long items, int batchSize, long length) {
             + COST_OF_OPTIMIZER * layout.parameters()
             + COST_OF_ITERATION;
     double wanted = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameters());
+    double ofFold =
+        iteration * Math.ceil((double) items / batchSize) * job.hyperparameters().epochs();
+    // A long training affords longer jobs, during which a slow link can carry the next one.
+    wanted = Math.max(wanted, Math.min(4 * wanted, ofFold / 10));
     return new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
   }
 

@@ -56,6 +56,11 @@ final class FoldQueue {
         jobs.stream().map(job -> Objects.requireNonNull(done.remove(job.name()))).toList());
   }
 
+  /** Frees the helpers for the trees, which grow before the training returns. */
+  void end() {
+    workers.close();
+  }
+
   private boolean isOpen(FoldJob job) {
     return !done.containsKey(job.name());
   }

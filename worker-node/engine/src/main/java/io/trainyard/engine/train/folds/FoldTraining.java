@@ -115,6 +115,7 @@ public final class FoldTraining implements RunningTraining {
         return outcome.get();
       }
     }
+    queue.end();
     tally.reportIfStoppedEarly(job.layout().target().metric());
     return test();
   }

@@ -23,7 +23,7 @@ public interface FoldWorkers extends AutoCloseable {
   Optional<List<FoldResult>> finishSome(List<FoldJob> open, BooleanSupplier stopped)
       throws IOException;
 
-  /** Withdraws the open jobs. */
+  /** Withdraws the open jobs. May be called twice. */
   @Override
   default void close() {}
 }

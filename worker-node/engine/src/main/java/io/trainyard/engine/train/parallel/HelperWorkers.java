@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Other workers that learn shares of a training. They may fail or answer late at any time: the
- * training then learns their shares itself, with the same result. Called on the learning thread.
+ * training then learns their shares itself. Called on the learning thread.
  */
 public interface HelperWorkers {
   /** No other workers: the training learns every batch as a whole. */

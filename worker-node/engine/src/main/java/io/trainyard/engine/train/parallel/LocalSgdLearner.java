@@ -1,27 +1,27 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Learns whole rounds of local SGD (Stich, 2019): the first share itself, the others through
- * helpers. It learns a share itself if no helper took it or its result is late, so a round's result
- * does not depend on the helpers. Not thread-safe.
+ * helpers. It learns a share itself if no helper took it or its result is late, so no item is
+ * skipped. Not thread-safe.
  */
 public final class LocalSgdLearner implements AutoCloseable {
-  /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */
-  private static final Duration GRACE = Duration.ofMillis(500);
 
   private final LearningNetwork network;
   private final ShareLearner learner;
@@ -29,8 +29,11 @@ public final class LocalSgdLearner implements AutoCloseable {
   private final PhaseTimer timer;
   private final LongSupplier ticker;
   private @Nullable Buffers buffers;
+  private @Nullable Started ahead;
 
-  /** All that a round needs beside the network: 16 to 20 bytes for each parameter. */
+  private record Started(Round round, int taken) {}
+
+  /** All that a round needs beside the network: 8 to 20 bytes for each parameter. */
   private record Buffers(NetworkState start, ParameterAverager mean) {}
 
   /**
@@ -52,41 +55,77 @@ public final class LocalSgdLearner implements AutoCloseable {
   /**
    * Learns a round and leaves its result in the network.
    *
+   * @param following single batches, which the owner may learn while it waits for helpers
    * @param stopped called before each iteration except the first
    * @return the learned batches; empty if stopped, and then the network is as before the round
    */
-  public Optional<List<LearnedBatch>> learn(Round round, BooleanSupplier stopped)
-      throws IOException {
+  public Optional<List<LearnedBatch>> learn(
+      Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
     double usualRate = network.learningRate();
     try {
       return round.shares() == 1
-          ? learner.learn(round, 0, stopped).map(losses -> batches(round, List.of(losses)))
-          : learnShares(round, stopped);
+          ? learnAlone(round, stopped)
+          : learnShares(round, following, stopped);
     } finally {
       network.setLearningRate(usualRate);
+      ahead = null;
     }
   }
 
-  private Optional<List<LearnedBatch>> learnShares(Round round, BooleanSupplier stopped)
+  /** Lets the helpers begin the round that will probably be next. The network must not change. */
+  public void startAhead(Round round) {
+    ahead = new Started(round, helpers.start(round, network.liveState()));
+  }
+
+  private Optional<List<LearnedBatch>> learnAlone(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    Exchange exchange = new Exchange(round, copyStart(), stopped);
-    if (!exchange.run()) {
-      network.restore(exchange.start);
+    Optional<double[]> losses = learner.learn(round, 0, stopped);
+    if (losses.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
+      adaptive.learnedAlone(ticker.getAsLong() - started, learner.typicalStepNanos());
+    }
+    return losses.map(learned -> batches(round, List.of(learned)));
+  }
+
+  private Optional<List<LearnedBatch>> learnShares(
+      Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
+    long started = ticker.getAsLong();
+    Buffers memory = copyStart();
+    long sending = ticker.getAsLong();
+    int taken =
+        ahead != null && ahead.round().equals(round)
+            ? ahead.taken()
+            : helpers.start(round, memory.start());
+    SharedRound shared =
+        new SharedRound(
+            round,
+            new SharedRound.Owner(network, learner, memory.start(), memory.mean()),
+            helpers,
+            stopped,
+            ticker);
+    if (!shared.learn(taken, ticker.getAsLong() - sending, following)) {
+      network.restore(memory.start());
       return Optional.empty();
     }
-    long nanos = ticker.getAsLong() - started - exchange.suspendedNanos;
-    long exchangeNanos = Math.max(0, nanos - exchange.learningNanos);
-    timer.add(TrainingPhase.TRAIN, exchangeNanos);
-    helpers.roundDone(new RoundTimes(round, nanos, exchangeNanos));
-    return Optional.of(batches(round, List.of(exchange.losses)));
+    RoundTimes times = shared.timesSince(started);
+    timer.add(TrainingPhase.TRAIN, times.exchangeNanos());
+    helpers.roundDone(times);
+    return Optional.of(
+        Stream.concat(batches(round, shared.losses()).stream(), shared.furtherBatches().stream())
+            .toList());
   }
 
   private Buffers copyStart() {
     NetworkState now = network.liveState();
+    if (helpers instanceof AdaptiveWorkers) {
+      // Each worker keeps its own moments.
+      now = new NetworkState(now.parameters(), FloatArray.zeros(0), now.iteration(), now.epoch());
+    }
     if (buffers == null) {
-      buffers =
-          new Buffers(network.state(), new ParameterAverager(new AveragedNumbers(now).length()));
+      NetworkState copy =
+          new NetworkState(
+              now.parameters().copy(), now.updater().copy(), now.iteration(), now.epoch());
+      buffers = new Buffers(copy, new ParameterAverager(new AveragedNumbers(now).length()));
       return buffers;
     }
     NetworkState old = buffers.start();
@@ -122,97 +161,5 @@ public final class LocalSgdLearner implements AutoCloseable {
           new LearnedBatch(items, round.shares() == 1 ? lossesOfShares.get(0)[i] : sum / items));
     }
     return batches;
-  }
-
-  /** One round with helpers. */
-  private final class Exchange {
-    private static final int NONE = -1;
-
-    private final Round round;
-    private final NetworkState start;
-    private final BooleanSupplier stopped;
-    private final ParameterAverager mean;
-    private final double[][] losses;
-    private int learnedLast = NONE;
-    private long learningNanos;
-    private long longestShareNanos;
-    private long suspendedNanos;
-
-    Exchange(Round round, Buffers buffers, BooleanSupplier stopped) {
-      this.round = round;
-      this.start = buffers.start();
-      this.mean = buffers.mean();
-      this.stopped = stopped;
-      this.losses = new double[round.shares()][0];
-    }
-
-    /** Passes the question on, and excludes the time for which it suspends the training. */
-    private boolean isStopped() {
-      long from = ticker.getAsLong();
-      boolean stop = stopped.getAsBoolean();
-      suspendedNanos += ticker.getAsLong() - from;
-      return stop;
-    }
-
-    /**
-     * Adds the shares from the last to the first, whoever learns them. The first one thus stays in
-     * the network, with those of its moments that are not averaged.
-     *
-     * @return false if stopped
-     */
-    boolean run() throws IOException {
-      long from = ticker.getAsLong();
-      int taken = helpers.start(round, start);
-      long sendingNanos = ticker.getAsLong() - from;
-      mean.start(round.shares());
-      for (int share = round.shares() - 1; share > taken; share--) {
-        if (!learnHere(share)) {
-          return false;
-        }
-        mean.endShare(network.liveState());
-      }
-      if (!learnHere(0) || !collect(taken, 2 * sendingNanos + longestShareNanos)) {
-        return false;
-      }
-      // After a late helper's share. Setting the first one aside would take 12 bytes a parameter.
-      if (learnedLast != 0 && !learnHere(0)) {
-        return false;
-      }
-      NetworkState own = network.liveState();
-      mean.endShare(own);
-      mean.writeTo(own);
-      network.restore(own);
-      return true;
-    }
-
-    /** Adds the shares of the helpers; returns false if stopped. */
-    private boolean collect(int taken, long expectedNanos) throws IOException {
-      long deadline = ticker.getAsLong() + expectedNanos + GRACE.toNanos();
-      for (int share = taken; share > 0; share--) {
-        Duration patience = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
-        Optional<double[]> result = helpers.awaitResult(share, patience, this::isStopped, mean);
-        if (result.isPresent()) {
-          losses[share] = result.get();
-        } else if (isStopped() || !learnHere(share)) {
-          return false;
-        }
-        mean.endShare(network.liveState());
-      }
-      return true;
-    }
-
-    private boolean learnHere(int share) throws IOException {
-      if (learnedLast != NONE) {
-        network.restore(start);
-      }
-      learnedLast = share;
-      long from = ticker.getAsLong() - suspendedNanos;
-      Optional<double[]> learned = learner.learn(round, share, this::isStopped);
-      long nanos = ticker.getAsLong() - suspendedNanos - from;
-      learningNanos += nanos;
-      longestShareNanos = Math.max(longestShareNanos, nanos);
-      learned.ifPresent(result -> losses[share] = result);
-      return learned.isPresent();
-    }
   }
 }

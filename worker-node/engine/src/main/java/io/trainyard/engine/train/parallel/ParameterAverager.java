@@ -20,9 +20,12 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
     this.sum = FloatArray.allocate(length);
   }
 
-  void start(int shares) {
+  void start() {
     sum.clear();
-    weight = 1f / shares;
+  }
+
+  void startShare(double fraction) {
+    weight = (float) fraction;
     added = 0;
   }
 
@@ -48,7 +51,6 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
       numbers.get(added, values, length);
       accept(added, values, length);
     }
-    added = 0;
   }
 
   /** Replaces the numbers of a network by the mean, once all shares have ended. */

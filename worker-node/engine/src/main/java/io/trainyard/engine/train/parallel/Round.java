@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -9,10 +10,14 @@ import java.util.List;
  *
  * @param epoch counts from 1
  * @param firstIteration within the epoch, counts from 0
+ * @param weights the sizes of the shares in relation to each other; the owner has the first
  * @param learningRates one for each iteration; they do not depend on the number of shares
  */
-public record Round(int epoch, long firstIteration, int shares, List<Double> learningRates) {
+public record Round(
+    int epoch, long firstIteration, List<Integer> weights, List<Double> learningRates) {
   public Round {
+    weights = List.copyOf(weights);
+    int shares = weights.size();
     learningRates = List.copyOf(learningRates);
     if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shares < 1) {
       throw new IllegalArgumentException(
@@ -23,6 +28,20 @@ public record Round(int epoch, long firstIteration, int shares, List<Double> lea
               + shares
               + " shares");
     }
+  }
+
+  /** A round with equal shares. */
+  public Round(int epoch, long firstIteration, int shares, List<Double> learningRates) {
+    this(epoch, firstIteration, Collections.nCopies(shares, 1), learningRates);
+  }
+
+  public int shares() {
+    return weights.size();
+  }
+
+  /** The part of each batch that a share has, above 0 and up to 1. */
+  public double fraction(int share) {
+    return (double) weights.get(share) / weightBefore(shares());
   }
 
   public int iterations() {
@@ -37,6 +56,15 @@ public record Round(int epoch, long firstIteration, int shares, List<Double> lea
    */
   int shareStart(int items, int share) {
     // Rounded up, so that the first share, whose moments the optimizer keeps, is never empty.
-    return Math.toIntExact(((long) items * share + shares - 1) / shares);
+    long all = weightBefore(shares());
+    return Math.toIntExact((items * weightBefore(share) + all - 1) / all);
+  }
+
+  private long weightBefore(int share) {
+    long sum = 0;
+    for (int i = 0; i < share; i++) {
+      sum += weights.get(i);
+    }
+    return sum;
   }
 }

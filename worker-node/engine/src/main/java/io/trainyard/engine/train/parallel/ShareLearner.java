@@ -15,6 +15,9 @@ public interface ShareLearner {
    */
   Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
 
+  /** The median time of the last share's steps, which other processes hardly change. */
+  long typicalStepNanos();
+
   /** The size of a whole batch of a round; the last one of an epoch may be smaller. */
   int itemsOf(Round round, int iteration);
 }

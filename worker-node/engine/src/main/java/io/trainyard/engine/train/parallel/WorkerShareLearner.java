@@ -13,6 +13,7 @@ import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,11 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private boolean classesWeighed;
   private final @Nullable PictureAugmenter augmenter;
   private @Nullable ItemStream stream;
-  private @Nullable Score[] scores = new Score[0];
+
+  /** A ring with room for a round and the batches that follow it. */
+  private final @Nullable Score[] scores = new Score[2 * SharePlanner.LONGEST];
+
+  private double[] stepSeconds = {0};
   private int epoch;
   private long position;
 
@@ -75,7 +80,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       fitColumns(network, training);
     }
     double[] losses = new double[round.iterations()];
-    scores = new Score[losses.length];
+    stepSeconds = new double[losses.length];
     for (int i = 0; i < losses.length; i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
@@ -93,10 +98,13 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       if (items.isEmpty()) {
         return Optional.empty();
       }
+      double before = busySeconds();
       Batch part = loadBatch(items.get(), to - from);
       network.setLearningRate(round.learningRates().get(i));
-      losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part, round.shares()));
-      scores[i] = network.trainingScore();
+      losses[i] =
+          timer.time(TrainingPhase.TRAIN, () -> network.learn(part, 1 / round.fraction(share)));
+      stepSeconds[i] = busySeconds() - before;
+      scores[Math.floorMod(round.firstIteration() + i, scores.length)] = network.trainingScore();
     }
     return Optional.of(losses);
   }
@@ -123,9 +131,19 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     return (int) Math.min(batchSize, training.items() - first);
   }
 
-  /** The network's training score at an iteration of the share that was learned last. */
-  public @Nullable Score scoreAt(int iteration) {
-    return scores[iteration];
+  @Override
+  public long typicalStepNanos() {
+    Arrays.sort(stepSeconds);
+    return Math.round(stepSeconds[stepSeconds.length / 2] * 1e9);
+  }
+
+  /** The network's training score at a recent iteration, which counts within its epoch. */
+  public @Nullable Score scoreAt(long iteration) {
+    return scores[Math.floorMod(iteration, scores.length)];
+  }
+
+  private double busySeconds() {
+    return timer.seconds(TrainingPhase.LOAD) + timer.seconds(TrainingPhase.TRAIN);
   }
 
   private Batch loadBatch(ItemStream from, int items) throws IOException {

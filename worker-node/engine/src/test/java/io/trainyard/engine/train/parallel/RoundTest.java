@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,5 +20,14 @@ class RoundTest {
 
       assertThat(starts).isSorted().startsWith(0).endsWith(items);
     }
+  }
+
+  @Test
+  void sharesFollowTheirWeightsAlsoInASmallLastBatch() {
+    Round round = new Round(1, 0, List.of(96, 32), List.of(0.001));
+
+    assertThat(round.fraction(1)).isEqualTo(0.25);
+    assertThat(IntStream.of(128, 8, 1).map(items -> round.shareStart(items, 1)))
+        .containsExactly(96, 6, 1);
   }
 }

@@ -1,7 +1,10 @@
 package io.trainyard.node.master.dispatch;
 
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
@@ -66,7 +69,7 @@ final class QueueAssignment {
       if (dataset != null) {
         idle.stream()
             .filter(worker -> canRead.test(worker, dataset))
-            .min(workerPreference(run))
+            .min(workerPreference(run, busySlots(workers, free)))
             .ifPresent(
                 worker -> {
                   attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
@@ -77,8 +80,13 @@ final class QueueAssignment {
     return attempts;
   }
 
-  /** Prefers any other worker to the one on which the last attempt failed. */
-  private static Comparator<Heartbeat.OfWorker> workerPreference(Run run) {
+  /**
+   * Prefers any other worker to the one on which the last attempt failed. Then an idle computer,
+   * and of these the one with the data: it starts at once, and faster ones get larger shares. Then
+   * the most free threads.
+   */
+  private static Comparator<Heartbeat.OfWorker> workerPreference(
+      Run run, Map<String, Integer> busy) {
     String lastWorker =
         run.lastAttempt()
             .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
@@ -86,7 +94,36 @@ final class QueueAssignment {
             .orElse("");
     return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
             w -> w.owner().workerId().equals(lastWorker))
+        .thenComparing(w -> runsBeside(w, busy) > 0)
+        .thenComparing(w -> runsBeside(w, busy) == 0 && isJoined(w))
+        .thenComparingDouble(w -> (runsBeside(w, busy) + 1.0) / threads(w))
+        .thenComparing(QueueAssignment::isJoined)
         .thenComparing(w -> w.owner().workerId());
+  }
+
+  private static Map<String, Integer> busySlots(
+      List<Heartbeat.OfWorker> workers, Map<String, Integer> free) {
+    Map<String, Integer> busy = new HashMap<>();
+    workers.forEach(
+        w ->
+            busy.merge(
+                ClusterThreads.sharers(w),
+                w.slots() - free.getOrDefault(w.owner().workerId(), 0),
+                Integer::sum));
+    return busy;
+  }
+
+  private static int runsBeside(Heartbeat.OfWorker worker, Map<String, Integer> busy) {
+    return busy.getOrDefault(ClusterThreads.sharers(worker), 0);
+  }
+
+  private static int threads(Heartbeat.OfWorker worker) {
+    return Optional.ofNullable(worker.computer()).map(Computer::threads).orElse(1);
+  }
+
+  private static boolean isJoined(Heartbeat.OfWorker worker) {
+    return worker.computer() != null
+        && JoinedWorkers.include(worker.owner().workerId(), worker.computer().name());
   }
 
   /** The free slots of the heartbeats, minus the attempts that were opened since. */

@@ -8,8 +8,8 @@ import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
-import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 record AttemptDataLoader(
     AttemptSpec attemptSpec,
     EngineTrainingBackend.TrainingResources resources,
+    WorkLedger ledger,
     RunReporter reporter,
     TrainingControl control) {
   private static final Logger LOG = LoggerFactory.getLogger(AttemptDataLoader.class);
@@ -78,6 +79,7 @@ record AttemptDataLoader(
             board,
             encoded,
             new EncodingListener(missing, tally, reporter, control),
+            ledger,
             System::nanoTime)
         .finish(missing.keySet());
     reporter.info(tally.result());
@@ -101,11 +103,6 @@ record AttemptDataLoader(
     @Override
     public void step() {
       control.step();
-    }
-
-    @Override
-    public void await(Duration time) {
-      control.awaitUnlessStopped(time);
     }
 
     @Override

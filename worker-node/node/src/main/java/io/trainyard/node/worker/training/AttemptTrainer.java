@@ -6,13 +6,17 @@ import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldWorkers;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.node.helper.AdaptiveHelpers;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.RemoteFolds;
 import io.trainyard.node.helper.RemoteHelpers;
 import io.trainyard.node.helper.SharedData;
 import io.trainyard.node.helper.WorkerLimit;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 record AttemptTrainer(
     AttemptSpec attemptSpec,
     EngineTrainingBackend.TrainingResources resources,
+    WorkLedger ledger,
     RunReporter reporter,
     TrainingControl control) {
   private static final Trainer TRAINER = new Trainer(System::nanoTime);
@@ -28,10 +33,42 @@ record AttemptTrainer(
     if (job.hyperparameters().folds() > 1) {
       return trainFolds(job, listener);
     }
-    try (RemoteHelpers helpers = helpers(job)) {
-      return TRAINER.train(
-          job, listener, control::isStopRequested, control::pendingSteering, helpers);
+    WorkerLimit limit = limit(job);
+    WorkerExchange exchange = resources.exchange();
+    ExchangeKeys keys = new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt());
+    if (limit.fixed()) {
+      try (RemoteHelpers helpers =
+          new RemoteHelpers(
+              exchange,
+              keys,
+              limit.most(),
+              ledger,
+              SharedData.of(job),
+              reporter::workersMeasured,
+              System::nanoTime)) {
+        return train(job, listener, helpers);
+      }
     }
+    if (limit.most() == 1 || !exchange.reachesOthers()) {
+      return train(job, listener, HelperWorkers.NONE);
+    }
+    try (AdaptiveHelpers helpers =
+        new AdaptiveHelpers(
+            exchange,
+            keys,
+            job,
+            limit.most(),
+            ledger,
+            reporter::workersAdapted,
+            System::nanoTime)) {
+      return train(job, listener, helpers);
+    }
+  }
+
+  private TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperWorkers helpers)
+      throws IOException {
+    return TRAINER.train(
+        job, listener, control::isStopRequested, control::pendingSteering, helpers);
   }
 
   private TrainingOutcome trainFolds(TrainingJob job, TrainingListener listener)
@@ -45,13 +82,13 @@ record AttemptTrainer(
         !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
             ? FoldWorkers.only(learner)
             : new RemoteFolds(
-                board.ofFolds(), learner, reporter::workersMeasured, System::nanoTime)) {
+                board.ofFolds(), learner, ledger, reporter::workersMeasured, System::nanoTime)) {
       return TRAINER.trainFolds(
           job, listener, control::isStopRequested, control::pendingSteering, learner, workers);
     }
   }
 
-  private RemoteHelpers helpers(TrainingJob job) {
+  private WorkerLimit limit(TrainingJob job) {
     Integer wanted = wantedWorkers();
     WorkerLimit limit = WorkerLimit.of(wanted, job);
     if (wanted != null && limit.most() < wanted) {
@@ -62,14 +99,7 @@ record AttemptTrainer(
               + wanted
               + " workers: each needs an item of a batch, and room in Redis for its network");
     }
-    return new RemoteHelpers(
-        resources.exchange(),
-        new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
-        limit,
-        resources.workerId(),
-        SharedData.of(job),
-        reporter::workersMeasured,
-        System::nanoTime);
+    return limit;
   }
 
   /** The number stays without helpers, too: it decides how a batch is shared, and so the bits. */

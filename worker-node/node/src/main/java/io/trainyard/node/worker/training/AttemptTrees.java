@@ -10,8 +10,8 @@ import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
 import io.trainyard.node.helper.TreeJobs;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +25,7 @@ import java.util.TreeSet;
 final class AttemptTrees implements JobOwner.Listener {
   private final TrainingJob job;
   private final JobBoard board;
+  private final WorkLedger ledger;
   private final RunReporter reporter;
   private final TrainingControl control;
   private final Set<String> workers = new TreeSet<>();
@@ -32,8 +33,14 @@ final class AttemptTrees implements JobOwner.Listener {
   private double seconds;
   private boolean stopped;
 
-  AttemptTrees(TrainingJob job, JobBoard board, RunReporter reporter, TrainingControl control) {
+  AttemptTrees(
+      TrainingJob job,
+      JobBoard board,
+      WorkLedger ledger,
+      RunReporter reporter,
+      TrainingControl control) {
     this.job = job;
+    this.ledger = ledger;
     this.board = board.ofTrees();
     this.reporter = reporter;
     this.control = control;
@@ -55,7 +62,7 @@ final class AttemptTrees implements JobOwner.Listener {
     reporter.info("grows boosted trees and a random forest");
     long start = System.nanoTime();
     try (TreeJobs jobs = new TreeJobs(board, step -> new TreeLearner(job), System::nanoTime)) {
-      grown = jobs.finish(this);
+      grown = jobs.finish(this, ledger);
       seconds = (System.nanoTime() - start) / 1e9;
       reporter.info(
           String.format(
@@ -77,11 +84,6 @@ final class AttemptTrees implements JobOwner.Listener {
   @Override
   public void step() {
     control.step();
-  }
-
-  @Override
-  public void await(Duration time) {
-    control.awaitUnlessStopped(time);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.node.dataset.loading.DatasetLoader;
+import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.helper.CurrentHelp;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
@@ -34,7 +35,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   private final TrainingResources resources;
   private final String device;
-  private final Predicate<String> sharesCores;
+  private final Predicate<String> neighbourWorksFor;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(TrainingThreads.RUN, task));
   private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
@@ -47,6 +48,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
    */
   public record TrainingResources(
       String workerId,
+      ComputerNames computers,
       DatasetLoader data,
       BlobStore blobs,
       TelemetrySender telemetry,
@@ -58,11 +60,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   /**
    * @param engine the result of the engine's warm-up
-   * @param sharesCores see {@link #sharesCoresWith}
+   * @param neighbourWorksFor see {@link #neighbourWorksFor}
    */
   public EngineTrainingBackend(
-      TrainingResources resources, NativeReport engine, Predicate<String> sharesCores) {
-    this.sharesCores = sharesCores;
+      TrainingResources resources, NativeReport engine, Predicate<String> neighbourWorksFor) {
+    this.neighbourWorksFor = neighbourWorksFor;
     this.resources = resources;
     this.device = device(engine);
     engine.warnings().forEach(LOG::warn);
@@ -81,8 +83,8 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   }
 
   @Override
-  public boolean sharesCoresWith(String workerId) {
-    return sharesCores.test(workerId);
+  public boolean neighbourWorksFor(String workerId) {
+    return neighbourWorksFor.test(workerId);
   }
 
   @Override

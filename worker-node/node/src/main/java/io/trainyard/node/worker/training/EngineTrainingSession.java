@@ -15,6 +15,7 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -40,6 +41,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private final TrainingSessionListener listener;
   private final EngineTrainingBackend.TrainingResources resources;
   private final RunReporter reporter;
+  private final WorkLedger ledger;
   private final TrainingControl control;
   private final ValidationCurve curve = new ValidationCurve();
   private final TrainingThreads threads = new TrainingThreads();
@@ -59,6 +61,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             resources.telemetry()::sendMetric,
             resources.clock(),
             System::nanoTime);
+    this.ledger = new WorkLedger(resources.workerId(), resources.computers()::of, reporter::info);
   }
 
   @Override
@@ -122,6 +125,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       LOG.debug("a training failed", e);
       outcome = FailureClassifier.classify(e, reporter.progress().iteration());
     }
+    meters.count(ledger);
     meters.close();
     logOutcome(outcome);
     flushTelemetry();
@@ -148,7 +152,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
     long start = System.nanoTime();
     LoadedDataset dataset =
-        new AttemptDataLoader(attemptSpec, resources, reporter, control)
+        new AttemptDataLoader(attemptSpec, resources, ledger, reporter, control)
             .load(prepared.provenance());
     return train(
         prepared.provenance(),
@@ -228,9 +232,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             resources,
             listener::checkpointSaved);
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
-    AttemptTrees trees = new AttemptTrees(job, board, reporter, control);
+    AttemptTrees trees = new AttemptTrees(job, board, ledger, reporter, control);
     TrainingOutcome outcome =
-        new AttemptTrainer(attemptSpec, resources, reporter, control)
+        new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
             .train(
                 job,
                 new EngineTrainingListener(
@@ -273,7 +277,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     RunResult result =
         new ModelSaver(resources.blobs()::putVerified, curve, resources.weights(), changes)
             .save(attemptSpec, submitted, job, finished, loadSeconds, control);
-    return new SessionOutcome.Finished(result);
+    return new SessionOutcome.Finished(result.withComputers(ledger.computers()));
   }
 
   private SessionOutcome diverged(TrainingOutcome.Diverged diverged, CheckpointSaver saver) {

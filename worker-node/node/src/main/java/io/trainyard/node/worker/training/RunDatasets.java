@@ -69,11 +69,23 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
       Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
       kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
     }
-    return stopped -> kinds.stream().anyMatch(kind -> kind.workOffJobs(stopped));
+    return stopped -> {
+      BooleanSupplier announcing =
+          () -> {
+            announce();
+            return stopped.getAsBoolean();
+          };
+      announce();
+      return kinds.stream().anyMatch(kind -> kind.workOffJobs(announcing));
+    };
+  }
+
+  private void announce() {
+    resources.computers().announce(System.nanoTime());
   }
 
   private static JobHelp help(RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
-    return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board));
+    return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board), System::nanoTime);
   }
 
   private TrainingJob job(RunToHelp run, Runnable step) {
@@ -104,7 +116,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
           DatasetManifest manifest = resources.data().manifest(run.datasetId());
           return encoded(
               manifest, embedding(run, manifest).orElseThrow(), ChunkReadRetryPolicy.NO_RETRY);
-        });
+        },
+        System::nanoTime);
   }
 
   @Override
@@ -113,6 +126,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     Optional<Embedding> embedding = embedding(run, manifest);
     LoadProgressListener progress =
         (chunks, total) -> {
+          announce();
           if (stopped.getAsBoolean()) {
             throw new HelpStoppedException();
           }

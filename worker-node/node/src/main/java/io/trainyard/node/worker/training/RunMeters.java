@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.score.Score;
+import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.worker.AttemptSpec;
 import java.util.List;
@@ -38,6 +40,17 @@ final class RunMeters implements AutoCloseable {
             register(MetricNames.RUN_ERROR, tags, reporter, r -> orNaN(Score.errorOf(r.score()))),
             register(MetricNames.RUN_EPOCH, tags, reporter, r -> r.progress().epoch()),
             register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
+  }
+
+  /** These counters stay, because they grow with the computers and not with the runs. */
+  void count(WorkLedger ledger) {
+    for (ComputerWork work : ledger.computers()) {
+      Tags tags = Tags.of(MetricNames.COMPUTER, work.computer());
+      meters.counter(MetricNames.SHARED_WORK, tags).increment(work.share() * ledger.seconds());
+      meters
+          .counter(MetricNames.SHARED_SAVED, tags)
+          .increment(Math.max(0, Objects.requireNonNullElse(work.savedSeconds(), 0.0)));
+    }
   }
 
   /** Zero unless the run is training. */

@@ -36,6 +36,7 @@ final class RunReporter {
   private final LongSupplier nanoTime;
   private final WorkerLoadMeter load = new WorkerLoadMeter();
   private long metricSequence;
+  private boolean adapted;
   private Instant lastPoint = Instant.MIN;
   private @Nullable RunWorkers workers;
   private @Nullable RunWorkers unsentWorkers;
@@ -130,6 +131,16 @@ final class RunReporter {
   void workersMeasured(RunWorkers measured) {
     workers = measured.count() == 1 ? null : measured;
     unsentWorkers = workers;
+  }
+
+  /** The same for shares that follow the workers' speed, which the log mentions once. */
+  void workersAdapted(RunWorkers measured) {
+    if (!adapted && measured.count() > 1) {
+      adapted = true;
+      info(
+          "other computers help according to their speed, so the model differs a little from run to run; a fixed number of workers makes it repeatable");
+    }
+    workersMeasured(measured);
   }
 
   /** The progress and the metric have the same numbers. */

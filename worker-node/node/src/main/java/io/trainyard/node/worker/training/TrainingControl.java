@@ -181,11 +181,6 @@ final class TrainingControl {
     }
   }
 
-  /** Waits for a time; throws {@link TrainingStoppedException} on any stop request. */
-  void awaitUnlessStopped(Duration time) {
-    await(time.toNanos(), StopMode.AFTER_SAVE);
-  }
-
   private void await(long nanos, StopMode giveUpAt) {
     lock.lock();
     try {

@@ -2,6 +2,7 @@ package io.trainyard.node.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.journal.JournalEvent.ClaimExpired;
@@ -166,5 +167,26 @@ class QueueAssignmentTest {
         false,
         null,
         Instant.EPOCH);
+  }
+
+  @Test
+  void runsStartAtTheDataThenOnIdleComputersThenOnTheMostFreeThreads() {
+    List<Heartbeat.OfWorker> workers =
+        List.of(
+            on("desk", 2, "worker-1"),
+            on("desk", 2, "worker-2"),
+            on("air", 1, "air-worker-1"),
+            on("pro", 8, "pro-worker-1"),
+            on("pro", 8, "pro-worker-2"));
+    scenario.submitted("a").submitted("b").submitted("c").submitted("d");
+
+    assertThat(plan(workers, QueueAssignmentTest::ready))
+        .containsExactly(
+            "a on worker-1", "b on pro-worker-1", "c on air-worker-1", "d on pro-worker-2");
+  }
+
+  private Heartbeat.OfWorker on(String computer, int threads, String worker) {
+    return heartbeat(scenario.worker(worker), 1)
+        .on(new Computer(computer, threads, 0, null, threads));
   }
 }

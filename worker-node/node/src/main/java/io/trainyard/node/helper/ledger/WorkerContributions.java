@@ -1,4 +1,4 @@
-package io.trainyard.node.helper;
+package io.trainyard.node.helper.ledger;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Sums up what each worker contributes: of the first round, and then about once a second. Not
  * thread-safe.
  */
-final class WorkerContributions {
+public final class WorkerContributions {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final double NANOS = 1e9;
 
@@ -27,9 +27,10 @@ final class WorkerContributions {
    * @param workers who learned each share
    * @return the figures since the last ones, if they are due
    */
-  Optional<RunWorkers> add(RoundTimes times, Map<Integer, String> workers, int batchSize) {
-    double itemsOfShare = (double) batchSize * times.round().iterations() / times.round().shares();
-    workers.values().forEach(worker -> items.merge(worker, itemsOfShare, Double::sum));
+  public Optional<RunWorkers> add(RoundTimes times, Map<Integer, String> workers, int batchSize) {
+    double all = (double) batchSize * times.round().iterations();
+    workers.forEach(
+        (share, worker) -> items.merge(worker, all * times.round().fraction(share), Double::sum));
     nanos += times.nanos();
     exchangeNanos += times.exchangeNanos();
     if (reported && nanos < INTERVAL.toNanos()) {
@@ -47,5 +48,11 @@ final class WorkerContributions {
     nanos = 0;
     exchangeNanos = 0;
     return Optional.of(figures);
+  }
+
+  /** Adds a batch that the owner has learned while it waited. */
+  public void addAlone(String owner, int batchSize, long duration) {
+    items.merge(owner, (double) batchSize, Double::sum);
+    nanos += duration;
   }
 }

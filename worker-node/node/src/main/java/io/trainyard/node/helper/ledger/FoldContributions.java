@@ -1,4 +1,4 @@
-package io.trainyard.node.helper;
+package io.trainyard.node.helper.ledger;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** Sums up what each worker has contributed to the latest jobs of folds. Not thread-safe. */
-final class FoldContributions {
+public final class FoldContributions {
   /** As many as there can be folds, so that each worker has done one of them. */
   private static final int JOBS = 20;
 
@@ -25,18 +25,18 @@ final class FoldContributions {
   /** The durations are those since the result before. */
   private record Job(String worker, long items, long nanos, long exchangeNanos) {}
 
-  FoldContributions(LongSupplier nanoTime) {
+  public FoldContributions(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.lastResult = nanoTime.getAsLong();
   }
 
   /** The owner has exchanged networks from that time until now. */
-  void exchanged(long since) {
+  public void exchanged(long since) {
     exchangeNanos += nanoTime.getAsLong() - since;
   }
 
   /** Takes results that have come together; the first one counts the time of all. */
-  RunWorkers add(List<FoldResult.Report> reports) {
+  public RunWorkers add(List<FoldResult.Report> reports) {
     long now = nanoTime.getAsLong();
     for (FoldResult.Report report : reports) {
       latest.add(new Job(report.worker(), report.items(), now - lastResult, exchangeNanos));

@@ -1,0 +1,115 @@
+"""Times whole runs on one simulated computer, and with the help of others that have joined it."""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from statistics import median
+
+import pandas as pd
+
+from computers import Computer, simulated
+from speedup_cases import CASES, command, store_data
+
+LINKS = {"cable": None, "wifi": 30, "slow": 2}
+
+
+def measure(host: Computer, case: str, label: str, seed: int = 1) -> float:
+    arguments = command(host, case) + (["--workers", "1"] if label == "alone" else [])
+    start = time.monotonic()
+    printed = host.trainyard(*arguments, "--seed", str(seed), "--json")
+    seconds = time.monotonic() - start
+    details = ""
+    if case != "search":
+        run = json.loads(printed.splitlines()[-1])["runId"]
+        view = json.loads(host.trainyard("show", run, "--json"))
+        result = view["result"]
+        details = f"(command {seconds:.1f} s) {result['testAccuracy']} {result.get('computers')}"
+        start, end = (pd.Timestamp(view[at]).timestamp() for at in ("submittedAt", "endedAt"))
+        seconds = end - start
+    print(f"{case}, {label}, seed {seed}: {seconds:.1f} s {details}", flush=True)
+    return seconds
+
+
+def warm_up(host: Computer, case: str) -> None:
+    """Afterwards, each computer has the dataset or the encoder, and compiled code."""
+    arguments = command(host, "short" if case == "search" else case, photos=100)
+    if "--epochs" in arguments:
+        arguments[arguments.index("--epochs") + 1] = "1"
+    host.trainyard(*arguments)
+
+
+def join(host: Computer, guest: Computer) -> None:
+    printed = host.trainyard("up", "--share", "--detach")
+    address, token = re.findall(r"trainyard join (\S+) (\S+)", printed)[0]
+    guest.trainyard("join", address, token, "--name", f"laptop{guest.number}")
+
+
+def measure_peer(computers: list[Computer], case: str) -> None:
+    host, arguments = computers[0], CASES[case].split()
+    dataset = "fashion" if case == "fashion" else "mnist"
+    export = host.folder / f"{dataset}.zip"
+    if not export.exists():
+        host.trainyard("export", "--dataset", dataset, "-o", export)
+    group = f"GLOO_SOCKET_IFNAME=wire MASTER_ADDR={host.address} MASTER_PORT=29500"
+    peer = (sys.executable, str(Path(__file__).with_name("ddp.py")), str(export), arguments[1])
+    ranks = [
+        subprocess.Popen(
+            each.command(*group.split(), f"WORLD_SIZE={len(computers)}", f"RANK={rank}", *peer)
+        )
+        for rank, each in enumerate(computers)
+    ]
+    if {rank.wait() for rank in ranks} != {0}:
+        raise RuntimeError("PyTorch has failed")
+
+
+def compare(computers: list[Computer], options: argparse.Namespace) -> None:
+    host, *guests = computers
+
+    def seconds(case: str, label: str) -> float:
+        for computer, part in zip(computers, options.cores, strict=True):
+            computer.limit(part)
+        return median(measure(host, case, label, seed + 1) for seed in range(options.seeds))
+
+    host.trainyard("up", "--share", "--detach")
+    warm_up(host, "short")
+    # Nothing keeps trials from a computer that has joined. Other cases are timed in turns.
+    search = seconds("search", "alone") if "search" in options.cases else 0
+    for guest in guests:
+        join(host, guest)
+    for case in options.cases:
+        for computer in computers:
+            computer.limit(1)
+            computer.connect(None)
+        store_data(host, case)
+        warm_up(host, case)
+        alone = search if case == "search" else seconds(case, "alone")
+        for link in options.links:
+            for guest in guests:
+                guest.connect(LINKS[link])
+            print(f"speed-up of {case}, {link}: {alone / seconds(case, link):.2f}")
+            if options.peer and case in ("cnn", "lstm", "mlp", "fashion"):
+                measure_peer(computers, case)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("cases", nargs="+", choices=CASES)
+    parser.add_argument("--links", nargs="+", choices=LINKS, default=["cable", "wifi"])
+    parser.add_argument("--cores", nargs="+", type=float, default=[1, 1], help="of each, up to 1")
+    parser.add_argument("--seeds", type=int, default=1)
+    parser.add_argument("--peer", action="store_true", help="also time PyTorch")
+    options = parser.parse_args()
+    with (
+        tempfile.TemporaryDirectory(prefix="ty") as folder,
+        simulated(Path(folder), len(options.cores)) as computers,
+    ):
+        compare(computers, options)
+
+
+if __name__ == "__main__":
+    main()

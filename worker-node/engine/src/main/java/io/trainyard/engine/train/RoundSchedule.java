@@ -1,0 +1,113 @@
+package io.trainyard.engine.train;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.model.LearningNetwork;
+import io.trainyard.engine.train.parallel.AdaptiveWorkers;
+import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.RoundLength;
+import io.trainyard.engine.train.parallel.WorkerCounts;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts the epochs of a training into rounds, and gives them their rates. Not thread-safe. */
+final class RoundSchedule {
+  private final TrainingJob job;
+  private final TrainingTally tally;
+  private final HelperWorkers helpers;
+  private final LearningNetwork network;
+  private final LearningRateSchedule rates;
+  private final WorkerCounts workers;
+  private @Nullable Division ahead;
+
+  RoundSchedule(
+      TrainingJob job, TrainingTally tally, HelperWorkers helpers, LearningNetwork network) {
+    this.job = job;
+    this.tally = tally;
+    this.helpers = helpers;
+    this.network = network;
+    this.rates =
+        LearningRateSchedule.of(
+            job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
+    this.workers = new WorkerCounts(helpers, job.startProgress().workers());
+  }
+
+  Round next() {
+    Division division = ahead == null ? divide(0) : ahead;
+    ahead = null;
+    return round(division);
+  }
+
+  /**
+   * At the end of an epoch: the first round of the next, if helpers can begin it during the
+   * validation.
+   */
+  Optional<Round> duringValidation(long expectedNanos) {
+    if (!(helpers instanceof AdaptiveWorkers)
+        || tally.epochsDone() + 1 >= tally.hyperparameters().epochs()) {
+      return Optional.empty();
+    }
+    ahead = divide(expectedNanos);
+    return Optional.of(round(ahead)).filter(round -> round.shares() > 1);
+  }
+
+  /** The batches after the next round, up to half its length: later, its results would be stale. */
+  Iterator<Round> following(Round next) {
+    return LongStream.range(next.iterations(), Math.min(left(), next.iterations() * 3L / 2))
+        .mapToObj(offset -> round(Division.ALONE, tally.position() + offset))
+        .iterator();
+  }
+
+  /** To be called after the last epoch. */
+  void end() {
+    if (helpers instanceof AdaptiveWorkers adaptive) {
+      adaptive.dismiss();
+    }
+  }
+
+  List<WorkerCountChange> workerChanges() {
+    return workers.changes();
+  }
+
+  private Division divide(long busyNanos) {
+    int count = workers.ofNextRound(tally.iteration());
+    if (helpers instanceof AdaptiveWorkers adaptive) {
+      Division division =
+          adaptive.divide(
+              new AdaptiveWorkers.Upcoming(
+                  round(Division.ALONE), tally.iteration(), left(), busyNanos),
+              network);
+      workers.note(tally.iteration(), Math.max(count, division.weights().size()));
+      return division;
+    }
+    int length = RoundLength.of(job.layout(), tally.hyperparameters().batchSize(), count);
+    return new Division(length, Collections.nCopies(count, 1));
+  }
+
+  private long left() {
+    long perEpoch = job.iterationsPerEpoch();
+    return Math.min(perEpoch - tally.position() % perEpoch, tally.iterationsUntilSteering());
+  }
+
+  private Round round(Division division) {
+    return round(division, tally.position());
+  }
+
+  private Round round(Division division, long position) {
+    long perEpoch = job.iterationsPerEpoch();
+    Hyperparameters now = tally.hyperparameters();
+    return new Round(
+        Math.toIntExact(position / perEpoch + 1),
+        position % perEpoch,
+        division.weights(),
+        LongStream.range(position, position + Math.min(left(), division.iterations()))
+            .mapToObj(at -> rates.rate(now.learningRate(), at, now.epochs()))
+            .toList());
+  }
+}

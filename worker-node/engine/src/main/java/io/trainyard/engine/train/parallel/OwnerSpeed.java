@@ -1,0 +1,80 @@
+package io.trainyard.engine.train.parallel;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Measures how fast the owner of a run would be alone. Half a batch takes more than half the time,
+ * the more so on many threads, so it learns a few whole batches now and then. Not thread-safe.
+ */
+public final class OwnerSpeed {
+  private static final int PROBE_STEPS = 3;
+  private static final int STEPS_BETWEEN_PROBES = 600;
+  private static final double LARGEST_FIXED_PART = 0.9;
+
+  private final int batchSize;
+  private final int shortestRound;
+  private final StepTime step = new StepTime();
+  private final Deque<Double> wholeSteps = new ArrayDeque<>();
+  private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.1, 0.1));
+  private final Deque<Double> overheads = new ArrayDeque<>(List.of(0.0));
+  private int sharedSteps;
+
+  public OwnerSpeed(int batchSize, int shortestRound) {
+    this.batchSize = batchSize;
+    this.shortestRound = shortestRound;
+  }
+
+  public void learnedAlone(long nanos, long typicalStepNanos) {
+    step.add(1, nanos);
+    remember(wholeSteps, (double) typicalStepNanos, PROBE_STEPS);
+    if (wholeSteps.size() == PROBE_STEPS) {
+      sharedSteps = 0;
+    }
+  }
+
+  public void learnedShare(Round round, AdaptiveWorkers.OwnShare own) {
+    double fraction = round.fraction(0);
+    if (wholeSteps.size() == PROBE_STEPS) {
+      double cost = own.typicalStepNanos() / Math.max(1, median(wholeSteps));
+      remember(fixedParts, (cost - fraction) / (1 - fraction), 7);
+    }
+    wholeSteps.clear();
+    sharedSteps += round.iterations();
+    step.add(round.iterations() * planner().cost(fraction), own.nanos());
+  }
+
+  /** Takes the time that went into one helper's round, without the waiting. */
+  public void addOverhead(double nanos) {
+    remember(overheads, nanos, 5);
+  }
+
+  /**
+   * Whether the owner should learn the next batch alone. It would not while helpers could begin
+   * ahead.
+   */
+  public boolean needsProbe(boolean busy) {
+    return Double.isNaN(step.nanos()) || (!busy && sharedSteps >= STEPS_BETWEEN_PROBES);
+  }
+
+  public double stepNanos() {
+    return step.nanos();
+  }
+
+  public SharePlanner planner() {
+    double fixedPart = Math.max(0, Math.min(LARGEST_FIXED_PART, median(fixedParts)));
+    return new SharePlanner(batchSize, fixedPart, median(overheads), shortestRound);
+  }
+
+  private static void remember(Deque<Double> latest, double value, int most) {
+    latest.add(value);
+    if (latest.size() > most) {
+      latest.remove();
+    }
+  }
+
+  private static double median(Deque<Double> values) {
+    return values.stream().sorted().toList().get((values.size() - 1) / 2);
+  }
+}

@@ -1,0 +1,149 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the helpers, the shares and the length of a round, so that all results are there when the
+ * owner ends its own share. The owner thus computes while the messages travel. Times are in
+ * nanoseconds.
+ *
+ * @param fixedPart of a step's time, which a smaller share does not shorten; below 1
+ * @param overhead what each helper costs the owner in each round
+ * @param shortest the fewest iterations that are worth a round
+ */
+public record SharePlanner(int batchSize, double fixedPart, double overhead, int shortest) {
+  /** In longer rounds, the workers' networks drift too far apart. */
+  public static final int LONGEST = 200;
+
+  /** Shorter rounds lose much to the chance of who ends last. */
+  private static final double SHORTEST_NANOS = 0.5e9;
+
+  /** Of a round; about as much as the speed of a busy computer varies. */
+  private static final double SPARE_PART = 0.2;
+
+  /** A smaller gain is within the error of the measurements. */
+  private static final double LEAST_GAIN = 1.03;
+
+  /** The gradient of fewer items is mostly noise. */
+  private static final int FEWEST_ITEMS = 8;
+
+  /**
+   * A worker as it was measured.
+   *
+   * @param step its time for a whole batch
+   * @param delay for a helper, both ways of a round's messages; for the owner, its other work
+   */
+  public record Pace(String worker, double step, double delay) {}
+
+  /** The workers, the owner first, and the time of an iteration with them. */
+  public record Plan(List<Pace> workers, Division division, double step) {
+    public boolean uses(String worker) {
+      return workers.stream().anyMatch(pace -> pace.worker().equals(worker));
+    }
+  }
+
+  /**
+   * Takes the fastest helpers first, and each only if it shortens the round.
+   *
+   * @param left the iterations that are to be cut into equal rounds
+   */
+  public Plan plan(Pace owner, List<Pace> helpers, long left, int longest) {
+    Plan best = new Plan(List.of(owner), Division.ALONE, owner.step());
+    Comparator<Pace> fastest =
+        Comparator.comparingDouble(pace -> pace.step() * longest + pace.delay());
+    for (Pace helper : helpers.stream().sorted(fastest).toList()) {
+      List<Pace> workers = Stream.concat(best.workers().stream(), Stream.of(helper)).toList();
+      double rounds =
+          Math.max(Math.rint(left / wantedLength(workers)), Math.ceil((double) left / longest));
+      Plan next = divide(workers, (int) Math.ceil(left / rounds));
+      if (Collections.min(next.division().weights()) >= FEWEST_ITEMS
+          && next.step() * LEAST_GAIN < best.step()) {
+        best = next;
+      }
+    }
+    return best;
+  }
+
+  /**
+   * The owner can use spare time for the following batches, but a helper cannot. So if there are
+   * any, the owner's share ends early.
+   */
+  public Division withSpareTime(Plan plan, long left) {
+    int iterations = plan.division().iterations();
+    if (plan.workers().size() == 1 || iterations >= left) {
+      return plan.division();
+    }
+    List<Pace> workers = new ArrayList<>(plan.workers());
+    Pace owner = workers.get(0);
+    workers.set(
+        0,
+        new Pace(
+            owner.worker(), owner.step(), owner.delay() + SPARE_PART * iterations * plan.step()));
+    return new Division(iterations, items(workers, iterations));
+  }
+
+  /** The time for this part of a batch, in relation to that for a whole one. */
+  public double cost(double fraction) {
+    return fixedPart + (1 - fixedPart) * fraction;
+  }
+
+  /**
+   * A helper loses a tenth of a round to its link, the owner half to other work and 2 % to each
+   * helper.
+   */
+  private double wantedLength(List<Pace> workers) {
+    double link = workers.stream().skip(1).mapToDouble(Pace::delay).max().orElseThrow();
+    double ofOwner = Math.max(2 * workers.get(0).delay(), 50 * overhead);
+    double nanos = Math.max(SHORTEST_NANOS, Math.max(10 * link, ofOwner));
+    return Math.max(shortest, nanos * speed(workers) / work(workers));
+  }
+
+  private Plan divide(List<Pace> workers, int iterations) {
+    List<Integer> items = items(workers, iterations);
+    double end = 0;
+    for (int i = 0; i < workers.size(); i++) {
+      Pace pace = workers.get(i);
+      end =
+          Math.max(
+              end,
+              pace.delay() + iterations * pace.step() * cost((double) items.get(i) / batchSize));
+    }
+    double nanos = end - workers.get(0).delay() + overhead * (workers.size() - 1);
+    return new Plan(workers, new Division(iterations, items), nanos / iterations);
+  }
+
+  /**
+   * The items of a batch with which all end together. However slow the owner is, it keeps a few.
+   */
+  private List<Integer> items(List<Pace> workers, int iterations) {
+    double lostSteps = workers.stream().mapToDouble(pace -> pace.delay() / pace.step()).sum();
+    double end = (iterations * work(workers) + lostSteps) / speed(workers);
+    double[] wanted =
+        workers.stream()
+            .skip(1)
+            .mapToDouble(pace -> (end - pace.delay()) / (iterations * pace.step()))
+            .map(cost -> Math.max(0, batchSize * (cost - fixedPart) / (1 - fixedPart)))
+            .toArray();
+    double factor = Math.min(1, (batchSize - FEWEST_ITEMS) / Arrays.stream(wanted).sum());
+    int[] items = Arrays.stream(wanted).mapToInt(count -> (int) (count * factor)).toArray();
+    return IntStream.concat(
+            IntStream.of(batchSize - IntStream.of(items).sum()), IntStream.of(items))
+        .boxed()
+        .toList();
+  }
+
+  private double work(List<Pace> workers) {
+    return workers.size() * cost(1.0 / workers.size());
+  }
+
+  private static double speed(List<Pace> workers) {
+    return workers.stream().mapToDouble(pace -> 1 / pace.step()).sum();
+  }
+}

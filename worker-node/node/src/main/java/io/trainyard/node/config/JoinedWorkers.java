@@ -1,0 +1,15 @@
+package io.trainyard.node.config;
+
+/** Recognises the workers of computers that have joined, whose link to the data may be slow. */
+public final class JoinedWorkers {
+  private JoinedWorkers() {}
+
+  /** In all versions, only {@code trainyard join} begins the id with the name of the computer. */
+  public static boolean include(String workerId, String computer) {
+    return workerId.startsWith(computer + "-worker-");
+  }
+
+  public static boolean include(NodeConfig node) {
+    return node.computer().filter(computer -> include(node.nodeId(), computer)).isPresent();
+  }
+}

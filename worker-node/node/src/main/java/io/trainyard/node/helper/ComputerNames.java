@@ -1,0 +1,57 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.WorkerExchange;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets the owner of a run find out on which computers its helpers are. For the training thread. */
+public final class ComputerNames {
+  private static final Logger LOG = LoggerFactory.getLogger(ComputerNames.class);
+
+  /** Values of the exchange expire after a minute. */
+  private static final long INTERVAL_NANOS = Duration.ofSeconds(20).toNanos();
+
+  private final WorkerExchange exchange;
+  private final String worker;
+  private final String computer;
+  private @Nullable Long announced;
+
+  public ComputerNames(WorkerExchange exchange, String worker, String computer) {
+    this.exchange = exchange;
+    this.worker = worker;
+    this.computer = computer;
+  }
+
+  /** For a helper, which may call it as often as it likes. */
+  public void announce(long nanoTime) {
+    if (announced == null || nanoTime - announced > INTERVAL_NANOS) {
+      exchange.put(ExchangeKeys.computerOf(worker), computer.getBytes(StandardCharsets.UTF_8));
+      announced = nanoTime;
+    }
+  }
+
+  public String of(String workerId) {
+    try {
+      return workerId.equals(worker)
+          ? computer
+          : exchange
+              .get(ExchangeKeys.computerOf(workerId))
+              .map(name -> new String(name, StandardCharsets.UTF_8))
+              .orElseGet(() -> guess(workerId));
+    } catch (ExchangeException e) {
+      LOG.debug("the computer of {} stays unknown", workerId, e);
+      return guess(workerId);
+    }
+  }
+
+  /** The owner of another run can do a job, too. The ids of one computer differ in their number. */
+  private String guess(String workerId) {
+    return workerId.replaceFirst("\\d+$", "").equals(worker.replaceFirst("\\d+$", ""))
+        ? computer
+        : workerId;
+  }
+}

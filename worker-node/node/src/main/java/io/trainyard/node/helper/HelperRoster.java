@@ -1,0 +1,167 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.node.helper.ledger.WorkLedger;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** Reads the messages of an attempt's helpers, and admits and releases them. Not thread-safe. */
+final class HelperRoster {
+  /** Only an idle helper offers its help. If it does so this long after a trial, that was lost. */
+  private static final long LOST_TRIAL = Duration.ofSeconds(10).toNanos();
+
+  private static final long FIRST_PAUSE = Duration.ofSeconds(1).toNanos();
+  private static final long LONGEST_PAUSE = Duration.ofMinutes(2).toNanos();
+
+  private final HelpersConnection connection;
+  private final int most;
+  private final int window;
+  private final WorkLedger ledger;
+  private final LongSupplier nanoTime;
+  private final Map<String, MeasuredHelper> helpers = new TreeMap<>();
+  private final Map<String, Pause> pauses = new HashMap<>();
+  private final Set<String> prepared = new HashSet<>();
+  private long lastRead;
+  private long reads;
+  private long quickestRead = Long.MAX_VALUE;
+
+  private record Pause(long until, long length) {}
+
+  /** See {@link SharedData#window} for the window. */
+  HelperRoster(
+      HelpersConnection connection,
+      int most,
+      int window,
+      WorkLedger ledger,
+      LongSupplier nanoTime) {
+    this.connection = connection;
+    this.most = most;
+    this.window = window;
+    this.ledger = ledger;
+    this.nanoTime = nanoTime;
+  }
+
+  List<MeasuredHelper> all() {
+    return List.copyOf(helpers.values());
+  }
+
+  Optional<MeasuredHelper> find(String worker) {
+    return Optional.ofNullable(helpers.get(worker));
+  }
+
+  /** Each request holds up the training, so an owner that is far from Redis reads less often. */
+  void readIfDue() {
+    boolean expected = helpers.values().stream().anyMatch(helper -> helper.task().isPresent());
+    double interval = (expected ? 25.0 : 200.0) * Math.max(1_000_000, quickestRead);
+    if (quickestRead == Long.MAX_VALUE
+        || nanoTime.getAsLong() - lastRead >= Math.min(interval, 2e9)) {
+      read();
+      all().stream()
+          .filter(helper -> helper.isSilent(lastRead))
+          .forEach(helper -> remove(helper.worker()));
+    }
+  }
+
+  /** For short times in which helpers wait for it. */
+  void readIfCheap() {
+    if (nanoTime.getAsLong() - lastRead > 10.0 * quickestRead) {
+      read();
+    }
+  }
+
+  /** Reads the messages that have arrived. */
+  void read() {
+    long from;
+    Optional<Parcel> parcel;
+    do {
+      from = nanoTime.getAsLong();
+      parcel = connection.receive(Duration.ZERO);
+      parcel.ifPresent(arrived -> handle(arrived, lastRead));
+    } while (parcel.isPresent());
+    lastRead = nanoTime.getAsLong();
+    // The first request may have had to connect.
+    quickestRead = reads++ == 0 ? quickestRead : Math.min(quickestRead, lastRead - from);
+  }
+
+  /** Waits for one more message, after {@link #read}. */
+  void await(Duration patience) {
+    Optional<Parcel> parcel = connection.receive(patience);
+    lastRead = nanoTime.getAsLong();
+    parcel.ifPresent(arrived -> handle(arrived, lastRead));
+  }
+
+  /** It starts afresh after a pause, which doubles with each failure soon after the one before. */
+  void failed(String worker) {
+    Pause last = pauses.get(worker);
+    boolean again = last != null && nanoTime.getAsLong() - last.until() < LONGEST_PAUSE / 4;
+    pause(worker, last != null && again ? Math.min(LONGEST_PAUSE, 2 * last.length()) : FIRST_PAUSE);
+    ledger.release(worker, WorkLedger.Release.UNRELIABLE);
+  }
+
+  /** It gets another chance later, because links and loads change. */
+  void release(String worker, WorkLedger.Release why) {
+    pause(worker, LONGEST_PAUSE);
+    connection.send(worker, new HelperMessage.Rest());
+    ledger.release(worker, why);
+  }
+
+  void dismissAll() {
+    prepared.forEach(worker -> connection.send(worker, new HelperMessage.Rest()));
+    prepared.clear();
+    all().forEach(helper -> remove(helper.worker()));
+  }
+
+  private void handle(Parcel parcel, long earliest) {
+    long now = nanoTime.getAsLong();
+    if (parcel.message() instanceof HelperMessage.Available offer) {
+      consider(offer, now);
+    } else if (parcel.message() instanceof HelperMessage.Changed answer) {
+      find(answer.worker())
+          .ifPresent(helper -> helper.answered(answer, parcel.payload(), earliest, now));
+    } else if (parcel.message() instanceof HelperMessage.Left left) {
+      remove(left.worker());
+    }
+  }
+
+  private void consider(HelperMessage.Available offer, long now) {
+    String worker = offer.worker();
+    boolean lost =
+        find(worker)
+            .flatMap(MeasuredHelper::task)
+            .filter(task -> task.trial() && lastRead - task.sent() > LOST_TRIAL)
+            .isPresent();
+    if (lost || !offer.ready()) {
+      remove(worker);
+    }
+    Pause pause = pauses.get(worker);
+    boolean surplus = helpers.size() >= most && !helpers.containsKey(worker);
+    if (surplus && prepared.remove(worker)) {
+      connection.send(worker, new HelperMessage.Rest());
+    }
+    if (surplus || (pause != null && now < pause.until())) {
+      return;
+    }
+    ledger.meet(worker);
+    prepared.add(worker);
+    if (offer.ready()) {
+      helpers.computeIfAbsent(worker, id -> new MeasuredHelper(id, now));
+    } else {
+      connection.send(worker, new HelperMessage.Prepare(window));
+    }
+  }
+
+  private void pause(String worker, long length) {
+    remove(worker);
+    pauses.put(worker, new Pause(nanoTime.getAsLong() + length, length));
+  }
+
+  private void remove(String worker) {
+    Optional.ofNullable(helpers.remove(worker)).ifPresent(MeasuredHelper::release);
+  }
+}

@@ -1,0 +1,180 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.parallel.AdaptiveWorkers;
+import io.trainyard.engine.train.parallel.QuantizedChange;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.SharePlanner.Pace;
+import io.trainyard.engine.train.parallel.StepTime;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A helper that has loaded the dataset, as the owner knows it: its parameters, its open share and
+ * its speed. Times are monotonic nanoseconds. Not thread-safe.
+ */
+final class MeasuredHelper {
+  /** The first fills its moments and compiles its code; each makes its parameters more exact. */
+  private static final int FIRST_TRIALS = 2;
+
+  private static final long BETWEEN_TRIALS = Duration.ofMillis(500).toNanos();
+  private static final long LONGEST_TRIAL = Duration.ofMinutes(1).toNanos();
+  private static final long GRACE = Duration.ofSeconds(1).toNanos();
+
+  /** A new process needs about so long to reach its speed. */
+  private static final long PROBATION = Duration.ofSeconds(6).toNanos();
+
+  private final String worker;
+  private @Nullable FloatArray replica;
+  private StepTime step = new StepTime();
+  private double link;
+  private int answers;
+  private long lastAnswer;
+  private long lastUseful;
+  private double recentGain;
+  private boolean hadShare;
+  private @Nullable Task task;
+  private double obsoleteSteps;
+  private long number;
+  private @Nullable Result result;
+
+  /**
+   * A share that the helper learns.
+   *
+   * @param steps its work, in steps on whole batches
+   * @param trial whether it only measures the helper, so that nobody waits for it
+   */
+  record Task(Round round, int share, double steps, boolean trial, long sent) {}
+
+  @SuppressWarnings("ArrayRecordComponent")
+  record Result(double[] losses, QuantizedChange change) {
+    /** The limits are wide, because a small share is noisy. NaN fails each comparison. */
+    boolean isPlausibleBeside(AdaptiveWorkers.OwnShare own) {
+      return change.bytes().length == QuantizedChange.bytesFor(own.start().length())
+          && Arrays.stream(losses).average().orElse(Double.NaN) <= 3 * own.meanLoss() + 0.3
+          && change.norm() <= 10 * own.distance();
+    }
+  }
+
+  MeasuredHelper(String worker, long now) {
+    this.worker = worker;
+    // Late answers to an earlier object for this worker must not match.
+    this.number = now;
+  }
+
+  String worker() {
+    return worker;
+  }
+
+  /** Returns the message for a task. What its rounding loses is a part of the next one. */
+  Parcel assign(Task next, FloatArray parameters) {
+    boolean fresh = replica == null;
+    if (replica == null) {
+      replica = FloatArray.outsideHeap(parameters.length());
+      replica.clear();
+    }
+    QuantizedChange change = QuantizedChange.between(replica, parameters);
+    change.addTo(replica);
+    // After steering, the helper first ends the share that it had begun ahead.
+    obsoleteSteps = task == null ? 0 : task.steps();
+    task = next;
+    result = null;
+    hadShare |= !next.trial();
+    return new Parcel(
+        new HelperMessage.LearnOnward(++number, fresh, next.round(), next.share()), change.bytes());
+  }
+
+  /**
+   * The answer has arrived between two times, because the owner does not listen while it computes.
+   */
+  void answered(HelperMessage.Changed answer, byte[] change, long earliest, long latest) {
+    Task done = task;
+    if (done == null || answer.number() != number) {
+      return;
+    }
+    double least = (double) Math.max(0, earliest - done.sent() - answer.nanos());
+    double most = (double) Math.max(0, latest - done.sent() - answer.nanos());
+    if (done.trial()) {
+      step = new StepTime();
+      link = least + (most - least) / 4;
+    } else {
+      // The estimate falls until the owner has to wait, and thereby learns the exact time.
+      link += 0.3 * (Math.max(least, Math.min(most, 0.9 * link)) - link);
+      result = new Result(answer.losses(), new QuantizedChange(change));
+    }
+    step.add(done.steps(), answer.nanos());
+    task = null;
+    lastAnswer = latest;
+    if (++answers <= FIRST_TRIALS) {
+      lastUseful = latest;
+    }
+  }
+
+  Optional<Task> task() {
+    return Optional.ofNullable(task);
+  }
+
+  Optional<Result> takeResult() {
+    Optional<Result> taken = Optional.ofNullable(result);
+    result = null;
+    return taken;
+  }
+
+  /** When the open share is late. */
+  long deadline() {
+    Task open = task().orElseThrow();
+    return open.sent()
+        + Math.round(1.5 * (link + (obsoleteSteps + open.steps()) * step.nanos()))
+        + GRACE;
+  }
+
+  /** Whether its trial is long overdue. Nothing is known about the time of the first ones. */
+  boolean isSilent(long now) {
+    return task != null
+        && task.trial()
+        && now > (isMeasured() ? deadline() + PROBATION : task.sent() + LONGEST_TRIAL);
+  }
+
+  boolean isMeasured() {
+    return answers >= FIRST_TRIALS;
+  }
+
+  boolean hadShare() {
+    return hadShare;
+  }
+
+  boolean needsTrial(long now) {
+    return task == null && (!isMeasured() || now - lastAnswer > BETWEEN_TRIALS);
+  }
+
+  Pace pace() {
+    return new Pace(worker, step.nanos(), link);
+  }
+
+  double linkMegabits() {
+    int bytes = 2 * QuantizedChange.bytesFor(Objects.requireNonNull(replica).length());
+    return bytes * 8e3 / Math.max(1e6, link);
+  }
+
+  /** Rounds can gain less than planned, above all on a link that stalls. */
+  void addGain(double nanos) {
+    recentGain = 0.8 * recentGain + nanos;
+  }
+
+  /** Returns false once it has not been worth its share for a while. */
+  boolean review(boolean planned, long now) {
+    if (planned && recentGain >= 0) {
+      lastUseful = now;
+    }
+    return lastAnswer - lastUseful < PROBATION;
+  }
+
+  void release() {
+    if (replica != null) {
+      replica.release();
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.LearningNetwork;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.QuantizedChange;
+import io.trainyard.store.cache.WorkerExchange;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Learns the shares that the owner of an attempt sends, and answers. For the training thread. */
+final class ShareHelp {
+  private final HelperTraining training;
+  private final String workerId;
+  private final WorkerExchange exchange;
+  private final ExchangeKeys keys;
+  private final LongSupplier nanoTime;
+
+  /** The sum of the owner's changes, which is close to its parameters. */
+  private @Nullable FloatArray replica;
+
+  private long lastNumber;
+
+  ShareHelp(
+      HelperTraining training,
+      String workerId,
+      WorkerExchange exchange,
+      ExchangeKeys keys,
+      LongSupplier nanoTime) {
+    this.training = training;
+    this.workerId = workerId;
+    this.exchange = exchange;
+    this.keys = keys;
+    this.nanoTime = nanoTime;
+  }
+
+  void learn(HelperMessage.Learn job, BooleanSupplier stopped) throws IOException {
+    if (!fetchStart(job, training.network())) {
+      return;
+    }
+    Optional<double[]> losses = training.learner().learn(job.round(), job.share(), stopped);
+    if (losses.isPresent()) {
+      storeResult(job, training.network().liveState());
+      exchange.push(
+          keys.owner(),
+          new HelperMessage.Learned(workerId, job.number(), job.share(), losses.get()).encode());
+    }
+  }
+
+  /** Does not answer after a lost or incomplete message, so that the owner starts afresh. */
+  void learn(HelperMessage.LearnOnward job, QuantizedChange ofOwner, BooleanSupplier stopped)
+      throws IOException {
+    if (job.fresh()) {
+      startAfresh(job.number());
+    }
+    FloatArray start = replica;
+    if (start == null
+        || job.number() != lastNumber + 1
+        || ofOwner.bytes().length != QuantizedChange.bytesFor(start.length())) {
+      return;
+    }
+    lastNumber++;
+    NetworkState live = training.network().liveState();
+    ofOwner.addTo(start);
+    ofOwner.addTo(live.parameters());
+    training.network().restore(live);
+    long from = nanoTime.getAsLong();
+    training
+        .learner()
+        .learn(job.round(), job.share(), stopped)
+        .ifPresent(losses -> sendChange(start, losses, nanoTime.getAsLong() - from));
+  }
+
+  private void sendChange(FloatArray start, double[] losses, long nanos) {
+    FloatArray learned = training.network().liveState().parameters();
+    QuantizedChange change = QuantizedChange.between(start, learned);
+    new Parcel(new HelperMessage.Changed(workerId, lastNumber, losses, nanos), change.bytes())
+        .send(exchange, keys.owner());
+    // What the rounding has lost stays in the network, and so goes out with the next change.
+    change.subtractFrom(learned);
+  }
+
+  private void startAfresh(long number) {
+    NetworkState live = training.network().liveState();
+    live.parameters().clear();
+    live.updater().clear();
+    // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
+    training.network().restore(new NetworkState(live.parameters(), live.updater(), 1, 0));
+    if (replica == null) {
+      replica = FloatArray.allocate(live.parameters().length());
+    }
+    replica.clear();
+    lastNumber = number - 1;
+  }
+
+  /**
+   * Returns false if the round is over, or Redis has evicted a part of its network. The network is
+   * then a mixture until the next round replaces it.
+   */
+  private boolean fetchStart(HelperMessage.Learn job, LearningNetwork network) {
+    NetworkState live = network.liveState();
+    FloatArray parameters = live.parameters();
+    FloatArray moments = live.updater();
+    boolean complete =
+        keys.parameters(job.number(), parameters.length()).fetch(exchange, parameters::put)
+            && keys.moments(job.number(), moments.length()).fetch(exchange, moments::put);
+    if (complete) {
+      network.restore(
+          new NetworkState(parameters, moments, job.iteration(), job.round().epoch() - 1));
+    }
+    return complete;
+  }
+
+  private void storeResult(HelperMessage.Learn job, NetworkState learned) {
+    int parameters = learned.parameters().length();
+    int moments = learned.updater().length();
+    AveragedNumbers result = new AveragedNumbers(learned);
+    if ((long) result.length() * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
+      // Redis has no room for both. A helper that has not read the start by now is late anyway.
+      StoredArray.delete(
+          exchange,
+          Stream.of(
+              keys.parameters(job.number(), parameters), keys.moments(job.number(), moments)));
+    }
+    keys.result(job.number(), job.share(), result.length()).store(exchange, result::get);
+  }
+
+  void release() {
+    training.release().run();
+    if (replica != null) {
+      replica.release();
+    }
+  }
+}

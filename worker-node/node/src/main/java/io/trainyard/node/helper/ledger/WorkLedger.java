@@ -1,0 +1,111 @@
+package io.trainyard.node.helper.ledger;
+
+import io.trainyard.contract.internal.text.ComputerWorkText;
+import io.trainyard.contract.run.ComputerWork;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds up what each computer does in an attempt. Work is measured in the nanoseconds that the owner
+ * would need for it. Not thread-safe.
+ */
+public final class WorkLedger {
+  private final String owner;
+  private final UnaryOperator<String> computerOf;
+  private final Consumer<String> log;
+  private final Map<String, Entry> byWorker = new HashMap<>();
+  private final Map<String, Entry> byComputer = new LinkedHashMap<>();
+
+  /** The names are those of {@link ComputerWork#released}. */
+  public enum Release {
+    SLOW_LINK,
+    NO_GAIN,
+    UNRELIABLE
+  }
+
+  private static final class Entry {
+    final String computer;
+    double work;
+    @Nullable Double savedSeconds;
+    @Nullable Double linkMegabits;
+    @Nullable String released;
+
+    Entry(String computer) {
+      this.computer = computer;
+    }
+  }
+
+  /**
+   * @param computerOf asked once for each worker
+   * @param log receives a sentence when a helper is released
+   */
+  public WorkLedger(String owner, UnaryOperator<String> computerOf, Consumer<String> log) {
+    this.owner = owner;
+    this.computerOf = computerOf;
+    this.log = log;
+    meet(owner);
+  }
+
+  public String owner() {
+    return owner;
+  }
+
+  /** Lists the computer of a worker, even if it comes to do nothing. */
+  public void meet(String worker) {
+    var unused = entry(worker);
+  }
+
+  public void addWork(String worker, double nanos) {
+    entry(worker).work += nanos;
+    entry(worker).released = null;
+  }
+
+  /** Negative if the helper has delayed the run. */
+  public void addSaving(String worker, double nanos) {
+    Entry entry = entry(worker);
+    if (!entry.equals(entry(owner))) {
+      entry.savedSeconds = Objects.requireNonNullElse(entry.savedSeconds, 0.0) + nanos / 1e9;
+    }
+  }
+
+  public void setLink(String worker, double megabits) {
+    entry(worker).linkMegabits = megabits;
+  }
+
+  public void release(String worker, Release why) {
+    Entry entry = entry(worker);
+    if (!why.name().equals(entry.released)) {
+      entry.released = why.name();
+      log.accept(entry.computer + " " + ComputerWorkText.PLAIN.of(view(entry)));
+    }
+  }
+
+  /** The owner's first; empty if there is no other. */
+  public List<ComputerWork> computers() {
+    return byComputer.size() == 1
+        ? List.of()
+        : byComputer.values().stream().map(this::view).toList();
+  }
+
+  /** The work of all computers. */
+  public double seconds() {
+    return byComputer.values().stream().mapToDouble(entry -> entry.work).sum() / 1e9;
+  }
+
+  private ComputerWork view(Entry entry) {
+    double share = entry.work == 0 ? 0 : entry.work / 1e9 / seconds();
+    return new ComputerWork(
+        entry.computer, share, entry.savedSeconds, entry.linkMegabits, entry.released);
+  }
+
+  private Entry entry(String worker) {
+    return byWorker.computeIfAbsent(
+        worker, id -> byComputer.computeIfAbsent(computerOf.apply(id), Entry::new));
+  }
+}

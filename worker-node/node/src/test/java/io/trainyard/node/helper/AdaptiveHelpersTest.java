@@ -1,0 +1,155 @@
+package io.trainyard.node.helper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.run.ComputerWork;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.helper.ledger.WorkLedger;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole trainings of a small network with a helper, in simulated time. */
+class AdaptiveHelpersTest {
+  private static final int ITEMS = 6_400;
+  private static final int EPOCHS = 12;
+  private static final double SECONDS_ALONE = ITEMS * EPOCHS * (SimulatedLaptop.ITEM_NANOS / 1e9);
+  private static final Hyperparameters SETTINGS =
+      new Hyperparameters(EPOCHS, 64, 0.01, 5, Map.of("units", List.of(16)));
+  private static final SplitData TRAINING = HelperIT.items(ITEMS, 1);
+
+  private final SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
+  private final List<String> log = new ArrayList<>();
+  private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
+  private long ownItems;
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 1.85", "1, 100, 1.75", "3, 0, 1.25", "0.33, 0, 3.2"})
+  void aHelperShortensTheRunByItsSpeed(double slowness, long millis, double speedUp)
+      throws IOException {
+    laptop.slowness = slowness;
+    laptop.eachWay = Duration.ofMillis(millis);
+
+    TrainingOutcome.Finished end = train(epoch -> {});
+
+    assertThat(SECONDS_ALONE / seconds()).isGreaterThan(speedUp);
+    assertThat(end.workers()).extracting(WorkerCountChange::workers).containsExactly(2);
+    ComputerWork work = ledger.computers().get(1);
+    assertThat(work.share()).isCloseTo(1 - (double) ownItems / ITEMS / EPOCHS, within(0.04));
+    assertThat(work.savedSeconds())
+        .isBetween(0.65 * (SECONDS_ALONE - seconds()), 1.05 * (SECONDS_ALONE - seconds()));
+    assertThat(log).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 4000, its link has", "30, 0, the run is no faster with it"})
+  void aUselessHelperIsReleasedWithTheReasonAndChangesNothing(
+      double slowness, long millis, String why) throws IOException {
+    laptop.slowness = slowness;
+    laptop.eachWay = Duration.ofMillis(millis);
+
+    assertThat(train(epoch -> {}).workers()).isEmpty();
+
+    assertThat(seconds()).isCloseTo(SECONDS_ALONE, within(0.01));
+    assertThat(log).singleElement().asString().startsWith("laptop does not help: " + why);
+  }
+
+  @Test
+  void aClosedLidCostsSecondsAndTheLaptopHelpsAgain() throws IOException {
+    TrainingOutcome.Finished end = train(epoch -> laptop.away = epoch == 3 || epoch == 4);
+
+    assertThat(end.workers()).extracting(WorkerCountChange::workers).containsExactly(2, 1, 2);
+    assertThat(seconds() - ownItems * (SimulatedLaptop.ITEM_NANOS / 1e9))
+        .as("seconds of waiting")
+        .isLessThan(3);
+    assertThat(ledger.computers().get(1).released()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NaN", "huge", "cut", "loss"})
+  void theOwnerLearnsEachItemOfAWrongResultItself(String fault) throws IOException {
+    laptop.damage = parcel -> damaged(parcel, fault);
+
+    train(epoch -> {});
+
+    assertThat(ownItems).isEqualTo(ITEMS * EPOCHS);
+    assertThat(log)
+        .containsExactly("laptop does not help: its results were missing, late or wrong");
+  }
+
+  private static Parcel damaged(Parcel parcel, String fault) {
+    switch (fault) {
+      case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
+      case "huge" -> ByteBuffer.wrap(parcel.payload()).putFloat(100);
+      case "loss" -> Arrays.fill(((HelperMessage.Changed) parcel.message()).losses(), 50);
+      default -> {
+        return new Parcel(parcel.message(), Arrays.copyOf(parcel.payload(), 36));
+      }
+    }
+    return parcel;
+  }
+
+  private TrainingOutcome.Finished train(IntConsumer afterEpoch) throws IOException {
+    TrainingJob job =
+        job(
+            new SimulatedLaptop.Timed(
+                TRAINING,
+                count -> {
+                  ownItems += count;
+                  laptop.clock.addAndGet(count * SimulatedLaptop.ITEM_NANOS);
+                }));
+    TrainingListener listener =
+        new TrainingListener() {
+          @Override
+          public void epochDone(EpochReport report) {
+            afterEpoch.accept(report.epoch());
+          }
+        };
+    try (AdaptiveHelpers helpers =
+        new AdaptiveHelpers(
+            laptop, SimulatedLaptop.KEYS, job, 4, ledger, workers -> {}, laptop.clock::get)) {
+      var end =
+          (TrainingOutcome.Finished)
+              new Trainer(laptop.clock::get)
+                  .train(job, listener, () -> false, SteeringSource.none(), helpers);
+      assertThat(end.iteration()).isEqualTo(EPOCHS * job.iterationsPerEpoch());
+      assertThat(end.test().score().value()).isGreaterThan(0.95);
+      return end;
+    }
+  }
+
+  private double seconds() {
+    return laptop.clock.get() / 1e9;
+  }
+
+  private static TrainingJob job(SplitData training) {
+    SplitData held = HelperIT.items(500, 2);
+    return TrainingJob.of(
+        NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, SETTINGS),
+        SETTINGS,
+        training,
+        held,
+        held);
+  }
+}
