@@ -31,7 +31,7 @@ def connected(network: nn.Module, way: str) -> nn.Module:
         return network
     parallel = nn.parallel.DistributedDataParallel(network, bucket_cap_mb=100)
     if way == "PowerSGD":
-        state = powerSGD_hook.PowerSGDState(None, start_powerSGD_iter=2)  # type: ignore[no-untyped-call]
+        state = powerSGD_hook.PowerSGDState(None, start_powerSGD_iter=2)
         parallel.register_comm_hook(state, powerSGD_hook.powerSGD_hook)
     return parallel
 

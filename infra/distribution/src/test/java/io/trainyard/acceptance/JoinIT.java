@@ -42,6 +42,9 @@ class JoinIT {
         JsonNode run =
             succeed(joining, "train", "mlp", "--dataset", "synthetic-digits", "--json").lastJson();
         assertThat(run.findValue("state").asText()).isEqualTo("SUCCEEDED");
+        JsonNode shown = succeed(sharing, "show", "last", "--json").json();
+        assertThat(shown.path("worker").asText()).as("starts at the data").isEqualTo("worker-1");
+        assertThat(shown.at("/result/computers/1/computer").asText()).isEqualTo("laptop");
 
         joining.unplug();
         awaitState(JOINED, "LOST", sharing);

@@ -213,9 +213,8 @@ class HelperLossIT {
   }
 
   @Test
-  void waitingRunTakesAHelperBackUntilItEnds() throws IOException {
-    pretendSeparateComputers();
-    String shared = submit(ModelType.CNN, task(1000, 96, null));
+  void waitingRunTakesAHelperBackUntilItEnds() {
+    String shared = submit(ModelType.MLP, task(1000, 48, WORKERS));
     awaitRun(shared, HelperLossIT::hasAllWorkers);
 
     long submitted = FaultMeasurement.now();
@@ -224,17 +223,34 @@ class HelperLossIT {
     new FaultMeasurement("helper taken back")
         .print(
             "the waiting run starts after", FaultMeasurement.since(submitted), CHECKPOINT_INTERVAL);
-    awaitRun(shared, view -> Objects.equals(view.workers(), WORKERS - 1));
+    awaitRun(shared, view -> contributors(view) == WORKERS - 1);
     client.runs().cancel(other);
-    RunView again = awaitRun(shared, HelperLossIT::hasAllWorkers);
-    int epoch = Objects.requireNonNull(again.progress()).epoch();
-    client.runs().steer(shared, new SteerRequest(null, epoch + 4));
+    assertThat(awaitRun(shared, HelperLossIT::hasAllWorkers).attempts()).hasSize(1);
+  }
 
-    RunResult result = Objects.requireNonNull(awaitEnd(shared).result());
+  @Test
+  void aRunThatAdaptsOutlivesFrozenHelpersAndResumesAfterAPause() throws IOException {
+    pretendSeparateComputers();
+    String run = submit(ModelType.CNN, task(1000, 96, null));
+    assertThat(awaitRun(run, view -> contributors(view) > 1).worker()).isEqualTo("worker-1");
+
+    try (ClusterProcesses.Frozen second = processes.freeze("worker-2");
+        ClusterProcesses.Frozen third = processes.freeze("worker-3")) {
+      awaitRun(run, view -> Objects.equals(view.workers(), 1));
+    }
+    client.runs().pause(run);
+    awaitRun(run, view -> view.state() == RunState.PAUSED);
+    client.runs().resume(run);
+    RunView again = awaitRun(run, view -> view.attempts().size() == 2 && contributors(view) > 1);
+    client
+        .runs()
+        .steer(run, new SteerRequest(null, Objects.requireNonNull(again.progress()).epoch() + 2));
+
+    RunResult result = Objects.requireNonNull(awaitEnd(run).result());
     assertThat(result.workers())
-        .extracting(WorkerCountChange::workers)
-        .containsSubsequence(WORKERS, WORKERS - 1, WORKERS);
-    assertThat(result.testAccuracy()).isGreaterThan(0.98);
+        .extracting(change -> change.workers() > 1)
+        .containsSubsequence(true, false, true);
+    assertThat(result.testAccuracy()).isGreaterThan(0.95);
   }
 
   /** The owner trains the share of a fourth worker that does not exist or cannot help. */

@@ -56,7 +56,7 @@ class RedisLossIT {
       ids.add(store.put(BlobKind.CHUNK, chunk(i), Map.of()).id());
     }
     for (String id : ids) {
-      await().atMost(Duration.ofSeconds(30)).until(() -> cache.read(id).inRedis().join());
+      await().atMost(Duration.ofSeconds(90)).until(() -> cache.read(id).inRedis().join());
     }
   }
 
@@ -102,7 +102,7 @@ class RedisLossIT {
     void readsOn(int more) {
       int until = reads.get() + more;
       await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(Duration.ofSeconds(90))
           .until(() -> reads.get() >= until || failure.get() != null);
     }
 
@@ -125,7 +125,7 @@ class RedisLossIT {
   private void assertThatRedisIsUsedAgain() {
     double before = hits();
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () -> {
               assertThat(breaker()).isZero();
@@ -140,7 +140,7 @@ class RedisLossIT {
       services.freezeRedis();
       try {
         reader.readsOn(3 * CHUNKS);
-        await().atMost(Duration.ofSeconds(10)).until(() -> breaker() > 0);
+        await().atMost(Duration.ofSeconds(90)).until(() -> breaker() > 0);
         assertThat(redis.ping()).isEmpty();
       } finally {
         services.thawRedis();

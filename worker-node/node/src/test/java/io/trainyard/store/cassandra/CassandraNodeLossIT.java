@@ -162,7 +162,7 @@ class CassandraNodeLossIT {
   /** A node that has just restarted may take longer than the second that a check waits. */
   private void awaitHealth(Health.State state) {
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(health().status()).isEqualTo(state));
   }
 

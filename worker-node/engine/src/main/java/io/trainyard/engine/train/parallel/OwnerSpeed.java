@@ -13,11 +13,14 @@ public final class OwnerSpeed {
   private static final int STEPS_BETWEEN_PROBES = 600;
   private static final double LARGEST_FIXED_PART = 0.9;
 
+  /** The time of a larger share differs from that of a whole batch by little more than noise. */
+  private static final double LARGEST_TELLING_SHARE = 0.65;
+
   private final int batchSize;
   private final int shortestRound;
   private final StepTime step = new StepTime();
   private final Deque<Double> wholeSteps = new ArrayDeque<>();
-  private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.1, 0.1));
+  private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.05, 0.05, 0.05));
   private final Deque<Double> overheads = new ArrayDeque<>(List.of(0.0));
   private int sharedSteps;
 
@@ -36,9 +39,9 @@ public final class OwnerSpeed {
 
   public void learnedShare(Round round, AdaptiveWorkers.OwnShare own) {
     double fraction = round.fraction(0);
-    if (wholeSteps.size() == PROBE_STEPS) {
+    if (wholeSteps.size() == PROBE_STEPS && fraction <= LARGEST_TELLING_SHARE) {
       double cost = own.typicalStepNanos() / Math.max(1, median(wholeSteps));
-      remember(fixedParts, (cost - fraction) / (1 - fraction), 7);
+      remember(fixedParts, (cost - fraction) / (1 - fraction), 15);
     }
     wholeSteps.clear();
     sharedSteps += round.iterations();

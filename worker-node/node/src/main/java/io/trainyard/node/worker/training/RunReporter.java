@@ -138,7 +138,7 @@ final class RunReporter {
     if (!adapted && measured.count() > 1) {
       adapted = true;
       info(
-          "other computers help according to their speed, so the model differs a little from run to run; a fixed number of workers makes it repeatable");
+          "other computers help according to their speed, so the model differs a little from run to run");
     }
     workersMeasured(measured);
   }
