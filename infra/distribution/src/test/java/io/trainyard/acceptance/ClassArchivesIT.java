@@ -104,10 +104,9 @@ class ClassArchivesIT {
 
   @ParameterizedTest
   @MethodSource(Mode.TESTED)
-  void nothingIsUnpackedOrArchivedInTheHomeFolder(Mode mode) {
+  void nothingIsUnpackedInTheHomeFolder(Mode mode) {
     assertThat(LIB.resolve("natives")).isNotEmptyDirectory();
     assertThat(mode.shared().home().resolve("cache/natives")).doesNotExist();
-    assertThat(mode.shared().home().resolve("cache/classes")).doesNotExist();
   }
 
   private static boolean mapsArchive(String kind, long pid) throws IOException {

@@ -58,8 +58,9 @@ class OperatorRecipesIT {
     assertThat(cluster.trainyard("dataset", "list").out()).contains(DATASET);
   }
 
+  /** The test of the backup runs these commands. */
   @Test
-  void theUpgradeOfAnArchiveReturnsAndKeepsTheData(@TempDir Path folder) throws IOException {
+  void theUpgradeOfAnArchiveOnlyStopsAndStarts() throws IOException {
     String row =
         Files.readAllLines(PAGE).stream()
             .filter(line -> line.startsWith("| archive |"))
@@ -68,9 +69,7 @@ class OperatorRecipesIT {
     List<String> commands =
         Pattern.compile("`(.*?)`").matcher(row).results().map(found -> found.group(1)).toList();
 
-    run(String.join("\n", commands), folder);
-
-    assertThat(cluster.trainyard("dataset", "list").out()).contains(DATASET);
+    assertThat(commands).containsExactly("trainyard down", "trainyard start");
   }
 
   @Test

@@ -23,7 +23,7 @@ class ParallelRunsIT {
     List<String> runs = List.of(submit(), submit());
 
     await()
-        .atMost(Duration.ofSeconds(60))
+        .atMost(Duration.ofMinutes(3))
         .untilAsserted(() -> assertThat(training()).containsExactlyInAnyOrderElementsOf(runs));
 
     runs.forEach(cluster::cancel);

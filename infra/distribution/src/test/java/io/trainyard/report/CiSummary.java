@@ -39,11 +39,16 @@ public record CiSummary(List<TestReport> reports, List<String> allowedSkips) {
   }
 
   List<String> problems() {
-    return Stream.concat(
+    return Stream.of(
+            // An assumption before all tests of a class leaves a report without cases.
+            reports.stream()
+                .filter(report -> report.cases().isEmpty())
+                .map(report -> "No test has run in " + report.name()),
             TestReport.named(reports, Outcome.FAILED).stream().map(name -> "Failed: " + name),
             TestReport.named(reports, Outcome.SKIPPED).stream()
                 .filter(name -> !allowedSkips.contains(name))
                 .map(name -> "Skipped, but not in .ci/allowed-skips: " + name))
+        .flatMap(lines -> lines)
         .distinct()
         .toList();
   }
