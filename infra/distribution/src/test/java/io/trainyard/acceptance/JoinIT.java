@@ -85,6 +85,8 @@ class JoinIT {
   private static void awaitState(String worker, String state, Computer sharing) {
     await(worker + " is " + state)
         .atMost(MINUTES)
+        // Each look starts a JVM.
+        .pollInterval(Duration.ofSeconds(4))
         .until(() -> stateOf(worker, sharing).equals(state));
   }
 

@@ -45,6 +45,7 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
           "clone",
           "steer",
           "tag",
+          "archive",
           "note",
           "rm",
           "dataset",

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 
-/** Datasets whose encoding has more than a dozen jobs of one or two seconds. */
+/** Datasets whose encoding has about ten jobs of one or two seconds. */
 enum EncodedItems {
-  RECORDINGS(720),
-  PICTURES(150);
+  RECORDINGS(480),
+  PICTURES(100);
 
   private static final Encoder ENCODER = Encoder.DINOV2_SMALL;
   private static final int STEPS = 3_000;

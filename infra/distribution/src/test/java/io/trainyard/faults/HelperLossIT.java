@@ -45,8 +45,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("helpers")
 class HelperLossIT {
   private static final int WORKERS = 3;
-  private static final int EPOCHS = 5;
-  private static final TaskRequest TASK = task(EPOCHS, 48, WORKERS);
+  private static final int EPOCHS = 10;
+
+  /** A fifth of the default MLP: the faults hit the exchange, not the arithmetic. */
+  private static final Map<String, Object> SMALL_MLP = Map.of("units", List.of(128));
+
+  private static final Map<String, Object> SMALL_CNN =
+      Map.of("filters", List.of(16, 16), "units", List.of(32));
+  private static final TaskRequest TASK = task(EPOCHS, 48, WORKERS, SMALL_MLP);
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration FREEZE = Duration.ofSeconds(10);
@@ -198,11 +204,10 @@ class HelperLossIT {
   /** The new process of the helper runs convolutions that its JVM has not compiled yet. */
   @Test
   void pauseAndKilledHelperDoNotChangeACnn() {
-    TaskRequest task = task(3, 48, WORKERS);
+    TaskRequest task = task(4, 48, WORKERS, SMALL_CNN);
     String expected = modelOf(awaitEnd(submit(ModelType.CNN, task)));
     String run = submit(ModelType.CNN, task);
-    awaitRun(run, HelperLossIT::hasAllWorkers);
-
+    assertThat(awaitContributors(run, WORKERS).state()).isEqualTo(RunState.RUNNING);
     processes.kill(helperOf(run));
     client.runs().pause(run);
     awaitRun(run, view -> view.state() == RunState.PAUSED);
@@ -214,11 +219,11 @@ class HelperLossIT {
 
   @Test
   void waitingRunTakesAHelperBackUntilItEnds() {
-    String shared = submit(ModelType.MLP, task(1000, 48, WORKERS));
+    String shared = submit(ModelType.MLP, task(1000, 48, WORKERS, SMALL_MLP));
     awaitRun(shared, HelperLossIT::hasAllWorkers);
 
     long submitted = FaultMeasurement.now();
-    String other = submit(ModelType.MLP, task(1000, 96, 1));
+    String other = submit(ModelType.MLP, task(1000, 96, 1, SMALL_MLP));
     awaitRun(other, view -> view.state() == RunState.RUNNING);
     new FaultMeasurement("helper taken back")
         .print(
@@ -231,7 +236,7 @@ class HelperLossIT {
   @Test
   void aRunThatAdaptsOutlivesFrozenHelpersAndResumesAfterAPause() throws IOException {
     pretendSeparateComputers();
-    String run = submit(ModelType.CNN, task(1000, 96, null));
+    String run = submit(ModelType.CNN, task(1000, 96, null, Map.of()));
     assertThat(awaitRun(run, view -> contributors(view) > 1).worker()).isEqualTo("worker-1");
 
     try (ClusterProcesses.Frozen second = processes.freeze("worker-2");
@@ -263,7 +268,7 @@ class HelperLossIT {
             UnsupervisedNode.worker(
                 observed, "worker-far", Map.of("TRAINYARD_REDIS_URI", redisAt(redis.port())))) {
       String run = submitForFourWorkers();
-      awaitRun(run, view -> contributors(view) == WORKERS + 1);
+      assertThat(awaitContributors(run, WORKERS + 1).state()).isEqualTo(RunState.RUNNING);
       redis.cut();
       awaitRun(run, view -> contributors(view) <= WORKERS);
       assertThat(modelOf(awaitEnd(run))).isEqualTo(expected);
@@ -295,16 +300,17 @@ class HelperLossIT {
   }
 
   private static String submitForFourWorkers() {
-    return submit(ModelType.MLP, task(12, 48, WORKERS + 1));
+    return submit(ModelType.MLP, task(EPOCHS, 48, WORKERS + 1, SMALL_MLP));
   }
 
   private static String submit(ModelType model, TaskRequest task) {
     return client.runs().submit(model, task).runId();
   }
 
-  private static TaskRequest task(int epochs, int batchSize, @Nullable Integer workers) {
+  private static TaskRequest task(
+      int epochs, int batchSize, @Nullable Integer workers, Map<String, Object> settings) {
     return new TaskRequest(
-        SmallDigitsDataset.NAME, epochs, batchSize, 0.001, 7L, workers, null, null, null, Map.of());
+        SmallDigitsDataset.NAME, epochs, batchSize, 0.001, 7L, workers, null, null, null, settings);
   }
 
   /**
@@ -314,7 +320,7 @@ class HelperLossIT {
   private static String startRun() {
     for (int tries = 0; tries < 5; tries++) {
       String run = submit(ModelType.MLP, TASK);
-      RunView now = awaitRun(run, view -> hasAllWorkers(view) || view.state().isTerminal());
+      RunView now = awaitContributors(run, WORKERS);
       if (!now.state().isTerminal()
           && Objects.requireNonNull(now.progress()).epoch() <= EPOCHS / 2) {
         return run;
@@ -322,6 +328,17 @@ class HelperLossIT {
       modelOf(awaitEnd(run));
     }
     throw new AssertionError("No run had all workers in its first half.");
+  }
+
+  /**
+   * Heartbeats name the contributors up to three seconds late. The owner is slowed down meanwhile,
+   * so that a short run does not end before.
+   */
+  private static RunView awaitContributors(String run, int count) {
+    String owner = Objects.requireNonNull(awaitRun(run, view -> view.worker() != null).worker());
+    try (SlowedProcess slow = new SlowedProcess(processes, owner)) {
+      return awaitRun(run, view -> contributors(view) == count || view.state().isTerminal());
+    }
   }
 
   private static boolean hasAllWorkers(RunView run) {
@@ -347,11 +364,14 @@ class HelperLossIT {
   }
 
   private static RunView awaitRun(String run, Predicate<RunView> condition) {
-    return await("run " + run)
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofMillis(100))
-        .ignoreExceptionsInstanceOf(TrainyardException.class)
-        .until(() -> client.runs().find(run), condition);
+    RunView view =
+        await("run " + run)
+            .atMost(TIMEOUT)
+            .pollInterval(Duration.ofMillis(100))
+            .ignoreExceptionsInstanceOf(TrainyardException.class)
+            .until(() -> client.runs().find(run), condition.or(now -> now.state().isTerminal()));
+    assertThat(view).as("the run has ended too early").matches(condition);
+    return view;
   }
 
   private static RunView awaitEnd(String run) {

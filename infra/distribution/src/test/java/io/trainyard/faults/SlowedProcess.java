@@ -1,5 +1,6 @@
 package io.trainyard.faults;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,10 +44,11 @@ final class SlowedProcess implements AutoCloseable {
     return step.get() / STEPS;
   }
 
+  /** The process runs when this returns, so that the next fault can freeze it. */
   @Override
   public void close() {
     steps.cancel(false);
-    executor.execute(this::resume);
+    CompletableFuture.runAsync(this::resume, executor).join();
     executor.shutdown();
   }
 }

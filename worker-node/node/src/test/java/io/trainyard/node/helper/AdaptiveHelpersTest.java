@@ -25,12 +25,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole trainings of a small network with a helper, in simulated time. */
+/**
+ * Whole trainings of a small network with a helper, in simulated time. Most are long tests, whose
+ * JVM has the fast path.
+ */
 class AdaptiveHelpersTest {
   private static final int ITEMS = 6_400;
   private static final int EPOCHS = 12;
@@ -44,6 +48,7 @@ class AdaptiveHelpersTest {
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
   private long ownItems;
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"1, 0, 1.85", "1, 100, 1.75", "3, 0, 1.25", "0.33, 0, 3.2"})
   void aHelperShortensTheRunByItsSpeed(double slowness, long millis, double speedUp)
@@ -62,6 +67,7 @@ class AdaptiveHelpersTest {
     assertThat(log).isEmpty();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"1, 4000, its link has", "30, 0, the run is no faster with it"})
   void aUselessHelperIsReleasedWithTheReasonAndChangesNothing(
@@ -86,6 +92,7 @@ class AdaptiveHelpersTest {
     assertThat(ledger.computers().get(1).released()).isNull();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"NaN", "huge", "cut", "loss"})
   void theOwnerLearnsEachItemOfAWrongResultItself(String fault) throws IOException {
