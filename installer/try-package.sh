@@ -89,7 +89,10 @@ make_root() {
   fi
   say "A clean $suite from $mirror"
   : "${base:=$work/base}"
-  if [ ! -x "$base/usr/bin/apt-get" ]; then debootstrap --variant=minbase "$suite" "$base" "$mirror" >"$results/debootstrap.log"; fi
+  # debootstrap removes its own folder last, so an interrupted one is completed.
+  if [ ! -x "$base/usr/bin/apt-get" ] || [ -d "$base/debootstrap" ]; then
+    debootstrap --variant=minbase "$suite" "$base" "$mirror" >"$results/debootstrap.log"
+  fi
   # Cassandra checks the free space of its disk and needs a mount point for that.
   mount --bind "$root" "$root"
   cp -a "$base/." "$root/"

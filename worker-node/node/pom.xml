@@ -14,6 +14,11 @@
   <name>Trainyard :: node</name>
   <description>The node process, master or worker.</description>
 
+  <properties>
+    <!-- Many of these tests wait for a timeout of the web server or of a download. -->
+    <test.forks>3</test.forks>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
