@@ -121,7 +121,7 @@
     <!-- Warnings of the compiler and of Error Prone fail the build. -->
     <compiler.warnings>-Werror</compiler.warnings>
 
-    <!-- Unit tests run in two JVMs at a time. Tests of real services run in one, because they share what they start. -->
+    <!-- The JVMs in which unit tests run at a time. Long tests of real services run in one, because they share what they start. -->
     <test.forks>2</test.forks>
     <!--
       Most tests end before the optimising compiler pays off, and it would take up to half of their processor time.

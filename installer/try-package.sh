@@ -89,9 +89,11 @@ make_root() {
   fi
   say "A clean $suite from $mirror"
   : "${base:=$work/base}"
-  # debootstrap removes its own folder last, so an interrupted one is completed.
-  if [ ! -x "$base/usr/bin/apt-get" ] || [ -d "$base/debootstrap" ]; then
-    debootstrap --variant=minbase "$suite" "$base" "$mirror" >"$results/debootstrap.log"
+  if [ ! -x "$base/usr/bin/apt-get" ]; then
+    # debootstrap cannot complete an interrupted system, so only a whole one gets its name.
+    debootstrap --variant=minbase "$suite" "$work/new" "$mirror" >"$results/debootstrap.log"
+    mkdir -p "$(dirname "$base")"
+    mv -T "$work/new" "$base"
   fi
   # Cassandra checks the free space of its disk and needs a mount point for that.
   mount --bind "$root" "$root"

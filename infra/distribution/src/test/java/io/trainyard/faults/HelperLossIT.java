@@ -175,6 +175,7 @@ class HelperLossIT {
   @ValueSource(strings = {"master-1", "kafka-1", "cassandra-1", "redis"})
   void runContinuesIfAServiceFreezes(String service) {
     String run = startRun();
+    assertStillTrains(run);
     long moment = FaultMeasurement.now();
 
     try (ClusterProcesses.Frozen frozen = processes.freeze(service)) {
@@ -207,9 +208,11 @@ class HelperLossIT {
     TaskRequest task = task(4, 48, WORKERS, SMALL_CNN);
     String expected = modelOf(awaitEnd(submit(ModelType.CNN, task)));
     String run = submit(ModelType.CNN, task);
-    assertThat(awaitContributors(run, WORKERS).state()).isEqualTo(RunState.RUNNING);
-    processes.kill(helperOf(run));
-    client.runs().pause(run);
+    try (SlowedProcess slow = slowOwnerOf(run)) {
+      awaitRun(run, HelperLossIT::hasAllWorkers);
+      processes.kill(helperOf(run));
+      client.runs().pause(run);
+    }
     awaitRun(run, view -> view.state() == RunState.PAUSED);
     awaitAllWorkers();
     client.runs().resume(run);
@@ -268,8 +271,10 @@ class HelperLossIT {
             UnsupervisedNode.worker(
                 observed, "worker-far", Map.of("TRAINYARD_REDIS_URI", redisAt(redis.port())))) {
       String run = submitForFourWorkers();
-      assertThat(awaitContributors(run, WORKERS + 1).state()).isEqualTo(RunState.RUNNING);
-      redis.cut();
+      try (SlowedProcess slow = slowOwnerOf(run)) {
+        awaitRun(run, view -> contributors(view) == WORKERS + 1);
+        redis.cut();
+      }
       awaitRun(run, view -> contributors(view) <= WORKERS);
       assertThat(modelOf(awaitEnd(run))).isEqualTo(expected);
       redis.restore();
@@ -320,7 +325,10 @@ class HelperLossIT {
   private static String startRun() {
     for (int tries = 0; tries < 5; tries++) {
       String run = submit(ModelType.MLP, TASK);
-      RunView now = awaitContributors(run, WORKERS);
+      RunView now;
+      try (SlowedProcess slow = slowOwnerOf(run)) {
+        now = awaitRun(run, view -> hasAllWorkers(view) || view.state().isTerminal());
+      }
       if (!now.state().isTerminal()
           && Objects.requireNonNull(now.progress()).epoch() <= EPOCHS / 2) {
         return run;
@@ -331,14 +339,11 @@ class HelperLossIT {
   }
 
   /**
-   * Heartbeats name the contributors up to three seconds late. The owner is slowed down meanwhile,
-   * so that a short run does not end before.
+   * Heartbeats name the contributors up to three seconds late, and a short run could end before.
    */
-  private static RunView awaitContributors(String run, int count) {
+  private static SlowedProcess slowOwnerOf(String run) {
     String owner = Objects.requireNonNull(awaitRun(run, view -> view.worker() != null).worker());
-    try (SlowedProcess slow = new SlowedProcess(processes, owner)) {
-      return awaitRun(run, view -> contributors(view) == count || view.state().isTerminal());
-    }
+    return new SlowedProcess(processes, owner);
   }
 
   private static boolean hasAllWorkers(RunView run) {

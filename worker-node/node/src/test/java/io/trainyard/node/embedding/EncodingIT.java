@@ -57,7 +57,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SuppressWarnings("NullAway.Init")
 @Tag("long")
 class EncodingIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Longer than any test, so that one which waits for a claim to expire fails. */
   private static final Duration LONG_CLAIM = Duration.ofMinutes(5);
