@@ -1,7 +1,8 @@
-"""One rank of PyTorch's DistributedDataParallel, which speedup.py starts: EXPORT MODEL.
+"""One rank of PyTorch's DistributedDataParallel, which speedup.py starts: EXPORT MODEL ACCURACY.
 
 Prints the images per second for each way to exchange. It times only some steps, because a whole
-training over Wi-Fi would take up to an hour.
+training over Wi-Fi would take up to an hour. Local SGD, by far the fastest there, then trains until
+it has the accuracy.
 """
 
 import sys
@@ -12,12 +13,14 @@ import torch
 from torch import distributed, nn
 from torch.distributed.algorithms.ddp_comm_hooks import powerSGD_hook
 from torch.distributed.algorithms.model_averaging.averagers import PeriodicModelAverager
+from torch.distributed.algorithms.model_averaging.utils import average_parameters
 
-from dataset import Split, read_export
+from dataset import Dataset, Split, read_export
 from networks import Layout, build
 
 BATCH = 128
 WARM_UP_STEPS = 4
+MOST_EPOCHS = 3
 TIMED_STEPS = {"alone": 100, "allreduce": 8, "PowerSGD": 20, "local SGD": 200}
 LAYOUTS = {
     "mlp": Layout("mlp", 28, 28, 10, (512, 256)),
@@ -58,14 +61,47 @@ def images_per_second(layout: Layout, split: Split, way: str) -> float:
     return learn(TIMED_STEPS[way])
 
 
-def main(export: str, model: str) -> None:
+def accuracy_of(network: nn.Module, split: Split) -> float:
+    with torch.no_grad():
+        answers = torch.cat([network(part).argmax(1) for part in split.images.split(500)])
+    return float((answers == split.labels).float().mean())
+
+
+def time_to_accuracy(layout: Layout, data: Dataset, wanted: float) -> str:
+    """The tests between the rounds do not count, and neither does the start."""
+    torch.manual_seed(1)
+    network = build(layout)
+    learned = [tensor for tensor in network.parameters() if tensor.requires_grad]
+    optimizer = torch.optim.Adam(learned, fused=True)
+    order = torch.cat([torch.randperm(len(data.training)) for _ in range(MOST_EPOCHS)])
+    seconds = accuracy = 0.0
+    for items in order.split(BATCH * TIMED_STEPS["local SGD"]):
+        distributed.barrier()
+        start = perf_counter()
+        for batch in items.split(BATCH):
+            share = batch[distributed.get_rank() :: distributed.get_world_size()]
+            optimizer.zero_grad()
+            outputs = network(data.training.images[share])
+            torch.autograd.backward(
+                nn.functional.cross_entropy(outputs, data.training.labels[share])
+            )
+            optimizer.step()
+        average_parameters(iter(learned), distributed.group.WORLD)
+        seconds += perf_counter() - start
+        if (accuracy := accuracy_of(network, data.test)) >= wanted:
+            break
+    return f"{accuracy:.4f} after {seconds:.1f} s"
+
+
+def main(export: str, model: str, accuracy: str) -> None:
     torch.set_num_threads(1)
     torch.set_flush_denormal(True)
-    split = read_export(Path(export)).training
+    data, layout = read_export(Path(export)), LAYOUTS[model]
     distributed.init_process_group("gloo")
-    speeds = {way: round(images_per_second(LAYOUTS[model], split, way)) for way in TIMED_STEPS}
+    speeds = {way: round(images_per_second(layout, data.training, way)) for way in TIMED_STEPS}
+    reached = time_to_accuracy(layout, data, float(accuracy))
     if distributed.get_rank() == 0:
-        print(f"images/s of PyTorch's {model}: {speeds}", flush=True)
+        print(f"images/s of PyTorch's {model}: {speeds}; local SGD has {reached}", flush=True)
     distributed.destroy_process_group()
 
 

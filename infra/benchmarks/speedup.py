@@ -7,32 +7,51 @@ import subprocess
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
+from threading import Timer
 
 import pandas as pd
 
 from computers import Computer, simulated
 from speedup_cases import CASES, command, store_data
 
-LINKS = {"cable": None, "wifi": 30, "slow": 2}
+LINKS = {"cable": None, "wifi": 30, "slow": 2, "outage": 30}
+# With the link "outage", the guests lose their Wi-Fi between these seconds of a run.
+OUTAGE = (15, 25)
 
 
-def measure(host: Computer, case: str, label: str, seed: int = 1) -> float:
+@dataclass(frozen=True)
+class Measurement:
+    seconds: float
+    accuracy: float = 0
+
+
+def measure(host: Computer, case: str, label: str, seed: int) -> Measurement:
     arguments = command(host, case) + (["--workers", "1"] if label == "alone" else [])
     start = time.monotonic()
     printed = host.trainyard(*arguments, "--seed", str(seed), "--json")
     seconds = time.monotonic() - start
-    details = ""
+    details, accuracy = "", 0.0
     if case != "search":
         run = json.loads(printed.splitlines()[-1])["runId"]
         view = json.loads(host.trainyard("show", run, "--json"))
         result = view["result"]
-        details = f"(command {seconds:.1f} s) {result['testAccuracy']} {result.get('computers')}"
+        accuracy = result["testAccuracy"]
+        phases = {phase: round(spent, 1) for phase, spent in result["seconds"].items()}
+        details = f"(command {seconds:.1f} s) {accuracy} {phases} {result.get('computers')}"
         start, end = (pd.Timestamp(view[at]).timestamp() for at in ("submittedAt", "endedAt"))
         seconds = end - start
     print(f"{case}, {label}, seed {seed}: {seconds:.1f} s {details}", flush=True)
-    return seconds
+    return Measurement(seconds, accuracy)
+
+
+def plan_outage(guests: list[Computer]) -> None:
+    for guest in guests:
+        Timer(OUTAGE[0], guest.disconnect).start()
+        Timer(OUTAGE[1], guest.connect, [LINKS["outage"]]).start()
 
 
 def warm_up(host: Computer, case: str) -> None:
@@ -43,20 +62,27 @@ def warm_up(host: Computer, case: str) -> None:
     host.trainyard(*arguments)
 
 
-def join(host: Computer, guest: Computer) -> None:
-    printed = host.trainyard("up", "--share", "--detach")
-    address, token = re.findall(r"trainyard join (\S+) (\S+)", printed)[0]
-    guest.trainyard("join", address, token, "--name", f"laptop{guest.number}")
+def join(host: Computer, guests: list[Computer]) -> None:
+    with ThreadPoolExecutor() as threads:
+        joins = []
+        for guest in guests:
+            printed = host.trainyard("up", "--share", "--detach")
+            invitation = re.findall(r"trainyard join (\S+) (\S+)", printed)[0]
+            name = f"--name=laptop{guest.number}"
+            joins.append(threads.submit(guest.trainyard, "join", *invitation, name))
+        for joined in joins:
+            joined.result()
 
 
-def measure_peer(computers: list[Computer], case: str) -> None:
+def measure_peer(computers: list[Computer], case: str, accuracy: float) -> None:
     host, arguments = computers[0], CASES[case].split()
     dataset = "fashion" if case == "fashion" else "mnist"
     export = host.folder / f"{dataset}.zip"
     if not export.exists():
         host.trainyard("export", "--dataset", dataset, "-o", export)
     group = f"GLOO_SOCKET_IFNAME=wire MASTER_ADDR={host.address} MASTER_PORT=29500"
-    peer = (sys.executable, str(Path(__file__).with_name("ddp.py")), str(export), arguments[1])
+    program = Path(__file__).with_name("ddp.py")
+    peer = (sys.executable, str(program), str(export), arguments[1], str(accuracy))
     ranks = [
         subprocess.Popen(
             each.command(*group.split(), f"WORLD_SIZE={len(computers)}", f"RANK={rank}", *peer)
@@ -70,30 +96,35 @@ def measure_peer(computers: list[Computer], case: str) -> None:
 def compare(computers: list[Computer], options: argparse.Namespace) -> None:
     host, *guests = computers
 
-    def seconds(case: str, label: str) -> float:
+    def medians(case: str, label: str) -> Measurement:
         for computer, part in zip(computers, options.cores, strict=True):
             computer.limit(part)
-        return median(measure(host, case, label, seed + 1) for seed in range(options.seeds))
+        runs = []
+        for seed in range(options.seeds):
+            if label == "outage":
+                plan_outage(guests)
+            runs.append(measure(host, case, label, seed + 1))
+        return Measurement(median(r.seconds for r in runs), median(r.accuracy for r in runs))
 
     host.trainyard("up", "--share", "--detach")
     warm_up(host, "short")
     # Nothing keeps trials from a computer that has joined. Other cases are timed in turns.
-    search = seconds("search", "alone") if "search" in options.cases else 0
-    for guest in guests:
-        join(host, guest)
+    search = medians("search", "alone") if "search" in options.cases else Measurement(0)
+    join(host, guests)
     for case in options.cases:
         for computer in computers:
             computer.limit(1)
             computer.connect(None)
         store_data(host, case)
         warm_up(host, case)
-        alone = search if case == "search" else seconds(case, "alone")
+        alone = search if case == "search" else medians(case, "alone")
         for link in options.links:
             for guest in guests:
                 guest.connect(LINKS[link])
-            print(f"speed-up of {case}, {link}: {alone / seconds(case, link):.2f}")
+            shared = medians(case, link)
+            print(f"speed-up of {case}, {link}: {alone.seconds / shared.seconds:.2f}", flush=True)
             if options.peer and case in ("cnn", "lstm", "mlp", "fashion"):
-                measure_peer(computers, case)
+                measure_peer(computers, case, shared.accuracy)
 
 
 def main() -> None:
