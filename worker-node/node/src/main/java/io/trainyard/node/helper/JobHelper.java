@@ -93,12 +93,15 @@ public final class JobHelper implements JobHelp {
     void work() {
       jobs.prepare(this::step);
       long runNanos = Long.MAX_VALUE;
+      long slowTake = 0;
       Optional<Taken> taken = await(takeLater());
       while (taken.isPresent()) {
         step();
         List<String> names = taken.get().names();
+        // Only some jobs need a new chunk, so a quick fetch says little about the next one.
+        slowTake = Math.max(taken.get().nanos(), slowTake * 3 / 4);
         // A job that is claimed ahead is lost to idle workers, so the link must make it worth that.
-        Future<Optional<Taken>> ahead = taken.get().nanos() > runNanos / 10 ? takeLater() : null;
+        Future<Optional<Taken>> ahead = slowTake > runNanos / 10 ? takeLater() : null;
         if (!names.isEmpty()) {
           runNanos = run(names);
         }

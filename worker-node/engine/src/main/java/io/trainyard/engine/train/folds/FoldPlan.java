@@ -19,6 +19,9 @@ record FoldPlan(long items, int batchSize, long length) {
   /** Building a network and sending it is to take at most a tenth of a job. */
   private static final double COST_OF_JOB_PER_PARAMETER = 10_000;
 
+  /** Longer than Wi-Fi needs to bring a fold with its moments and to take it back. */
+  private static final double COST_OF_LINK_PER_PARAMETER = 100_000;
+
   private static final double COST_OF_OPTIMIZER = 10;
   private static final double COST_OF_ITERATION = 1e6;
 
@@ -36,7 +39,9 @@ record FoldPlan(long items, int batchSize, long length) {
     double ofFold =
         iteration * Math.ceil((double) items / batchSize) * job.hyperparameters().epochs();
     // A long training affords longer jobs, during which a slow link can carry the next one.
-    wanted = Math.max(wanted, Math.min(4 * wanted, ofFold / 10));
+    double ofLink = Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameters(), 6 * COST_OF_JOB);
+    double afforded = Math.max(Math.min(4 * wanted, ofFold / 10), Math.min(ofLink, ofFold / 3));
+    wanted = Math.max(wanted, afforded);
     return new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
   }
 
