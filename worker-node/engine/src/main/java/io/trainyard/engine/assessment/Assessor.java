@@ -5,6 +5,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,15 +89,26 @@ public final class Assessor {
         /* forecasts= */ List.of());
   }
 
+  /** How many of its first training items a single network answers in its assessment. */
+  public static int learnedItems(TrainingJob job, int epochs) {
+    long count = learnedItems(MOST_LEARNED, FinishedTraining.passes(job, epochs, 1));
+    return (int) Math.min(count, job.training().items());
+  }
+
+  private static long learnedItems(int most, long passes) {
+    return Math.max(FEWEST_LEARNED, Math.min(most, passes / 2));
+  }
+
   /** The networks' answers for some of their training items. */
   private static List<JudgedAnswer> learned(FinishedTraining training, int most)
       throws IOException {
     ItemAnswerer networks = ItemAnswerer.withoutTrees(training);
     List<Network> all = training.model().networks();
-    long count = Math.max(FEWEST_LEARNED, Math.min(most, training.passes() / 2 / all.size()));
+    long count = learnedItems(most, training.passes() / all.size());
     List<JudgedAnswer> answers = new ArrayList<>();
     new ItemScan(training)
-        .first(Split.TRAINING, count, items -> answers.addAll(networks.judged(all, items)));
+        .first(
+            Split.TRAINING, count, items -> answers.addAll(networks.judgedUnlessKnown(all, items)));
     return answers;
   }
 }

@@ -13,16 +13,26 @@ import java.util.List;
  * it. Work is counted, never timed, so that the same training gives the same model file.
  *
  * @param job has the items as the networks receive them
+ * @param known what the network need not answer again
  * @param step called after each batch; it may throw to end the assessment
  */
 public record FinishedTraining(
-    TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step) {
+    TrainedModel model,
+    TrainingJob job,
+    List<HeldOutAnswer> heldOut,
+    TrainingAnswers known,
+    Runnable step) {
 
   /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
   private static final double PASSES_PER_LEARNED_ITEM = 3 / 20.0;
 
   /** So many multiplications take too little time to notice, however short the run was. */
   private static final double FREE_WORK = 1e9;
+
+  public FinishedTraining(
+      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step) {
+    this(model, job, heldOut, TrainingAnswers.NONE, step);
+  }
 
   ModelProvenance provenance() {
     return model.provenance();
@@ -55,8 +65,11 @@ public record FinishedTraining(
 
   /** How often one item may go through one network. */
   long passes() {
-    double learned =
-        (double) job.training().items() * provenance().epochs() * model.networks().size();
+    return passes(job, provenance().epochs(), model.networks().size());
+  }
+
+  static long passes(TrainingJob job, int epochs, int networks) {
+    double learned = (double) job.training().items() * epochs * networks;
     return (long)
         Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameters());
   }

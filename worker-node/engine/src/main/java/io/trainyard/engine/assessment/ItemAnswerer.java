@@ -62,7 +62,20 @@ final class ItemAnswerer {
   }
 
   List<JudgedAnswer> judged(List<Network> networks, List<ItemScan.Item> items) {
-    List<float[]> outputs = outputs(networks, items);
+    return judge(items, outputs(networks, items));
+  }
+
+  /** For consecutive training items. */
+  List<JudgedAnswer> judgedUnlessKnown(List<Network> networks, List<ItemScan.Item> items) {
+    return judge(
+        items,
+        training
+            .known()
+            .of(items.get(0).position().index(), items.size())
+            .orElseGet(() -> outputs(networks, items)));
+  }
+
+  private List<JudgedAnswer> judge(List<ItemScan.Item> items, List<float[]> outputs) {
     Judge judge = training.judge();
     return IntStream.range(0, items.size())
         .mapToObj(i -> judge.judge(items.get(i).position(), items.get(i).label(), outputs.get(i)))

@@ -2,6 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
@@ -65,9 +66,9 @@ final class RoundSchedule {
   }
 
   /** To be called after the last epoch. */
-  void end() {
+  void end(FloatArray kept) {
     if (helpers instanceof AdaptiveWorkers adaptive) {
-      adaptive.dismiss();
+      adaptive.trainingEnded(kept, tally.epochsDone());
     }
   }
 

@@ -148,12 +148,16 @@ public final class TrainingLoop implements RunningTraining {
         return outcome.get();
       }
     }
-    schedule.end();
     tally.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = earlyStopping.bestParameters();
     boolean isLast =
         earlyStopping.kept().filter(epoch -> epoch.epoch() < tally.epochsDone()).isEmpty();
-    return best == null || isLast ? test() : testInsteadOfLast(best);
+    if (best == null || isLast) {
+      schedule.end(network.liveState().parameters());
+      return test();
+    }
+    schedule.end(best);
+    return testInsteadOfLast(best);
   }
 
   /** Leaves the tested parameters in the network, with the last moments and counts. */

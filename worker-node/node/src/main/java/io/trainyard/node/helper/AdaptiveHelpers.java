@@ -1,6 +1,7 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.TrainingJob;
@@ -43,6 +44,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   private final HelpersConnection connection;
   private final HelperRoster roster;
   private final OwnerSpeed speed;
+  private final HelperAnswers answers;
   private final WorkLedger ledger;
   private final Consumer<RunWorkers> listener;
   private final LongSupplier nanoTime;
@@ -57,6 +59,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
       ExchangeKeys keys,
       TrainingJob job,
       int mostWorkers,
+      HelperAnswers answers,
       WorkLedger ledger,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
@@ -66,6 +69,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
     this.roster = new HelperRoster(connection, mostWorkers - 1, data.window(), ledger, nanoTime);
     this.speed =
         new OwnerSpeed(data.batchSize(), RoundLength.of(job.layout(), data.batchSize(), 2));
+    this.answers = answers;
     this.ledger = ledger;
     this.listener = listener;
     this.nanoTime = nanoTime;
@@ -251,13 +255,16 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   }
 
   @Override
-  public void dismiss() {
+  public void trainingEnded(FloatArray kept, int epochs) {
+    List<Pace> helpers =
+        roster.all().stream().filter(MeasuredHelper::hadShare).map(MeasuredHelper::pace).toList();
+    answers.ask(ownPace(0), helpers, kept, epochs);
     roster.dismissAll();
   }
 
   @Override
   public void close() {
-    dismiss();
+    roster.dismissAll();
     connection.clear();
   }
 }

@@ -9,7 +9,7 @@ public record ExchangeKeys(String runId, int attempt) {
    * Increase this when the messages or the arithmetic of a share change, so that workers of
    * different versions never meet.
    */
-  private static final int FORMAT = 6;
+  private static final int FORMAT = 7;
 
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 
@@ -31,6 +31,16 @@ public record ExchangeKeys(String runId, int attempt) {
   /** The list of messages to the attempt's owner. */
   String owner() {
     return prefix() + "owner";
+  }
+
+  /** The parameters of the model, with which helpers answer items for its assessment. */
+  StoredArray keptParameters(int length) {
+    return new StoredArray(prefix() + "kept:", length);
+  }
+
+  /** The list of those answers. */
+  String answers() {
+    return prefix() + "answers";
   }
 
   /** The list of messages to a helper. */

@@ -6,6 +6,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.train.parallel.Round;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /** What the owner of an attempt and its helpers tell each other. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -17,6 +18,8 @@ import java.io.UncheckedIOException;
   @JsonSubTypes.Type(value = HelperMessage.Learn.class, name = "learn"),
   @JsonSubTypes.Type(value = HelperMessage.LearnOnward.class, name = "learn-onward"),
   @JsonSubTypes.Type(value = HelperMessage.Changed.class, name = "changed"),
+  @JsonSubTypes.Type(value = HelperMessage.Answer.class, name = "answer"),
+  @JsonSubTypes.Type(value = HelperMessage.Answered.class, name = "answered"),
   @JsonSubTypes.Type(value = HelperMessage.Rest.class, name = "rest"),
 })
 sealed interface HelperMessage {
@@ -81,6 +84,15 @@ sealed interface HelperMessage {
   @SuppressWarnings("ArrayRecordComponent")
   record Changed(String worker, long number, double[] losses, long nanos)
       implements HelperMessage {}
+
+  /** The helper should answer these training items with the model, in this order. */
+  record Answer(List<Items> pieces) implements HelperMessage {}
+
+  /** Comes with the outputs for one piece of {@link Answer}. */
+  record Answered(Items piece) implements HelperMessage {}
+
+  /** Consecutive items, in the order in which they are stored. */
+  record Items(int first, int count) {}
 
   /** The owner has no further share for this helper, which should free the dataset. */
   record Rest() implements HelperMessage {}

@@ -57,7 +57,7 @@ final class HelperRoster {
 
   /** Each request holds up the training, so an owner that is far from Redis reads less often. */
   void readIfDue() {
-    boolean expected = helpers.values().stream().anyMatch(helper -> helper.task().isPresent());
+    boolean expected = helpers.values().stream().anyMatch(MeasuredHelper::answersSoon);
     double interval = (expected ? 25.0 : 200.0) * Math.max(1_000_000, quickestRead);
     if (quickestRead == Long.MAX_VALUE
         || nanoTime.getAsLong() - lastRead >= Math.min(interval, 2e9)) {

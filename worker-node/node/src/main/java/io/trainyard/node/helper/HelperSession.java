@@ -132,6 +132,8 @@ public final class HelperSession implements Runnable {
       training.learn(learn, () -> stopped);
     } else if (job instanceof HelperMessage.LearnOnward learn && training != null) {
       training.learn(learn, new QuantizedChange(parcel.payload()), () -> stopped);
+    } else if (job instanceof HelperMessage.Answer answer && training != null) {
+      training.answer(answer, () -> stopped);
     } else if (job instanceof HelperMessage.Rest) {
       release();
       waitingSince = nanoTime.getAsLong();

@@ -6,6 +6,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.ShareLearner;
 import io.trainyard.engine.train.parallel.WorkerShareLearner;
+import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -14,7 +15,15 @@ import java.util.function.LongSupplier;
  *
  * @param release frees their memory
  */
-public record HelperTraining(LearningNetwork network, ShareLearner learner, Runnable release) {
+public record HelperTraining(
+    LearningNetwork network, ShareLearner learner, Answerer answerer, Runnable release) {
+  /** Answers training items with the network as it is. */
+  @FunctionalInterface
+  public interface Answerer {
+    /** The outputs of consecutive items, one after the other. */
+    float[] answer(long first, int count) throws IOException;
+  }
+
   /** Prepares the help for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
   @FunctionalInterface
   public interface Loader {
@@ -38,6 +47,7 @@ public record HelperTraining(LearningNetwork network, ShareLearner learner, Runn
     return new HelperTraining(
         network,
         learner,
+        learner::answer,
         () -> {
           learner.close();
           network.release();

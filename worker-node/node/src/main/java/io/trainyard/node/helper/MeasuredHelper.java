@@ -146,8 +146,13 @@ final class MeasuredHelper {
     return hadShare;
   }
 
+  /** The exact time of an answer matters only on a link that is quick enough for shares. */
+  boolean answersSoon() {
+    return task != null && link < GRACE;
+  }
+
   boolean needsTrial(long now) {
-    return task == null && (!isMeasured() || now - lastAnswer > BETWEEN_TRIALS);
+    return task == null && (!isMeasured() || now - lastAnswer > Math.max(BETWEEN_TRIALS, link));
   }
 
   Pace pace() {

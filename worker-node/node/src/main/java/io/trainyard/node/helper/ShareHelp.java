@@ -7,6 +7,7 @@ import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -74,6 +75,22 @@ final class ShareHelp {
         .learner()
         .learn(job.round(), job.share(), stopped)
         .ifPresent(losses -> sendChange(start, losses, nanoTime.getAsLong() - from));
+  }
+
+  /** Replaces the parameters, so no share can follow. */
+  void answer(HelperMessage.Answer job, BooleanSupplier stopped) throws IOException {
+    NetworkState live = training.network().liveState();
+    if (!keys.keptParameters(live.parameters().length()).fetch(exchange, live.parameters()::put)) {
+      return;
+    }
+    training.network().restore(live);
+    for (int i = 0; i < job.pieces().size() && !stopped.getAsBoolean(); i++) {
+      HelperMessage.Items piece = job.pieces().get(i);
+      float[] outputs = training.answerer().answer(piece.first(), piece.count());
+      ByteBuffer bytes = ByteBuffer.allocate(outputs.length * Float.BYTES);
+      bytes.asFloatBuffer().put(outputs);
+      new Parcel(new HelperMessage.Answered(piece), bytes.array()).send(exchange, keys.answers());
+    }
   }
 
   private void sendChange(FloatArray start, double[] losses, long nanos) {

@@ -7,8 +7,11 @@ import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.SteeringSource;
@@ -19,6 +22,7 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +50,8 @@ class AdaptiveHelpersTest {
   private final SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
+  private final HelperAnswers answers =
+      new HelperAnswers(laptop, SimulatedLaptop.KEYS, job(TRAINING), laptop.clock::get);
   private long ownItems;
 
   @Tag("long")
@@ -105,6 +111,31 @@ class AdaptiveHelpersTest {
         .containsExactly("laptop does not help: its results were missing, late or wrong");
   }
 
+  @Tag("long")
+  @Test
+  void aHelperAnswersTheItemsOfTheAssessmentAsTheOwnerWould() throws IOException {
+    Network network = train(epoch -> {}).network();
+
+    Batch all = network.newBatch(ITEMS);
+    try (ItemStream items = TRAINING.inOrder()) {
+      items.next(all);
+    }
+    FloatBuffer ofHelper = FloatBuffer.allocate(3 * ITEMS);
+    answers.of(0, ITEMS).orElseThrow().forEach(ofHelper::put);
+    assertThat(ofHelper.array()).containsExactly(network.predict(all), within(1e-5f));
+    assertThat(answers.of(ITEMS - 1, 2)).isEmpty();
+  }
+
+  @Tag("long")
+  @Test
+  void theOwnerDoesNotWaitForTheAnswersOfALostHelper() throws IOException {
+    train(epoch -> laptop.away = epoch == EPOCHS);
+    double before = seconds();
+
+    assertThat(answers.of(ITEMS - 1, 1)).isEmpty();
+    assertThat(seconds()).isEqualTo(before);
+  }
+
   private static Parcel damaged(Parcel parcel, String fault) {
     switch (fault) {
       case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
@@ -135,7 +166,14 @@ class AdaptiveHelpersTest {
         };
     try (AdaptiveHelpers helpers =
         new AdaptiveHelpers(
-            laptop, SimulatedLaptop.KEYS, job, 4, ledger, workers -> {}, laptop.clock::get)) {
+            laptop,
+            SimulatedLaptop.KEYS,
+            job,
+            4,
+            answers,
+            ledger,
+            workers -> {},
+            laptop.clock::get)) {
       var end =
           (TrainingOutcome.Finished)
               new Trainer(laptop.clock::get)

@@ -48,7 +48,7 @@ final class SimulatedLaptop implements WorkerExchange {
             network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
     help =
         new ShareHelp(
-            new HelperTraining(network, learner, () -> {}),
+            new HelperTraining(network, learner, learner::answer, () -> {}),
             "laptop",
             local,
             KEYS,
@@ -62,6 +62,16 @@ final class SimulatedLaptop implements WorkerExchange {
     loaded = !(parcel.message() instanceof HelperMessage.Rest);
     if (!away && parcel.message() instanceof HelperMessage.LearnOnward share) {
       answer(share, new QuantizedChange(parcel.payload()));
+    } else if (!away && parcel.message() instanceof HelperMessage.Answer items) {
+      answer(items);
+    }
+  }
+
+  private void answer(HelperMessage.Answer items) {
+    try {
+      help.answer(items, () -> false);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -81,6 +91,9 @@ final class SimulatedLaptop implements WorkerExchange {
 
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
+    if (list.equals(KEYS.answers())) {
+      return local.pop(list, Duration.ZERO);
+    }
     if (!away && arrivals.isEmpty() && clock.get() >= nextOffer) {
       nextOffer = clock.get() + 1_000_000_000;
       return Optional.of(new HelperMessage.Available("laptop", loaded).encode());

@@ -83,7 +83,12 @@ final class SeededTrainingBackend implements TrainingBackend {
     helped = run;
     VirtualNetwork network = new VirtualNetwork();
     return new HelperTraining(
-        network, new VirtualShareLearner(network, this::computeForOther), () -> helped = null);
+        network,
+        new VirtualShareLearner(network, this::computeForOther),
+        (first, count) -> {
+          throw new AssertionError("only adaptive helpers answer items");
+        },
+        () -> helped = null);
   }
 
   private void computeForOther(Round round) {

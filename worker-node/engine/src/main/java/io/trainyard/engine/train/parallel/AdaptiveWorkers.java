@@ -21,8 +21,12 @@ public interface AdaptiveWorkers extends HelperWorkers {
   /** Whether the owner should learn a further batch, instead of waiting for results. */
   boolean leavesTimeForBatch();
 
-  /** No round follows, so the helpers are free for the run's other jobs. */
-  void dismiss();
+  /**
+   * No round follows, so the helpers are free for the run's other jobs.
+   *
+   * @param kept the parameters of the model; valid during the call
+   */
+  void trainingEnded(FloatArray kept, int epochs);
 
   /**
    * Where the next round starts.

@@ -22,8 +22,8 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
   /** In longer rounds, the workers' networks drift too far apart. */
   public static final int LONGEST = 200;
 
-  /** Shorter rounds lose much to the chance of who ends last. */
-  private static final double SHORTEST_NANOS = 0.5e9;
+  /** Helpers wait while the owner ends its batch and adds the results, and for who ends last. */
+  private static final double SHORTEST_NANOS = 1.2e9;
 
   /** Of a round; about as much as the speed of a busy computer varies. */
   private static final double SPARE_PART = 0.2;

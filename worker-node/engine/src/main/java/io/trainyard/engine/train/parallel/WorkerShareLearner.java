@@ -13,6 +13,7 @@ import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
+import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -135,6 +136,23 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   public long typicalStepNanos() {
     Arrays.sort(stepSeconds);
     return Math.round(stepSeconds[stepSeconds.length / 2] * 1e9);
+  }
+
+  /** The outputs for consecutive training items in their stored order, one after the other. */
+  public float[] answer(long first, int count) throws IOException {
+    // An open stream would keep a second window of chunks in memory.
+    close();
+    int outputs = network.layout().target().outputs();
+    FloatBuffer answers = FloatBuffer.allocate(count * outputs);
+    Batch plain = network.newBatch(batch.capacity());
+    try (ItemStream items = training.inOrder()) {
+      skip(items, first);
+      while (answers.hasRemaining() && items.next(plain)) {
+        answers.put(
+            network.predict(plain), 0, Math.min(plain.items() * outputs, answers.remaining()));
+      }
+    }
+    return Arrays.copyOf(answers.array(), answers.position());
   }
 
   /** The network's training score at a recent iteration, which counts within its epoch. */

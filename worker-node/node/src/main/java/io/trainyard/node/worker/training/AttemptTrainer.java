@@ -9,6 +9,7 @@ import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.node.helper.AdaptiveHelpers;
 import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.HelperAnswers;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.RemoteFolds;
 import io.trainyard.node.helper.RemoteHelpers;
@@ -29,7 +30,8 @@ record AttemptTrainer(
     TrainingControl control) {
   private static final Trainer TRAINER = new Trainer(System::nanoTime);
 
-  TrainingOutcome train(TrainingJob job, TrainingListener listener) throws IOException {
+  TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperAnswers answers)
+      throws IOException {
     if (job.hyperparameters().folds() > 1) {
       return trainFolds(job, listener);
     }
@@ -58,6 +60,7 @@ record AttemptTrainer(
             keys,
             job,
             limit.most(),
+            answers,
             ledger,
             reporter::workersAdapted,
             System::nanoTime)) {

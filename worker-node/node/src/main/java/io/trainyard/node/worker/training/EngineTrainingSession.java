@@ -14,6 +14,8 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
+import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.HelperAnswers;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
@@ -233,18 +235,25 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             listener::checkpointSaved);
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     AttemptTrees trees = new AttemptTrees(job, board, ledger, reporter, control);
+    HelperAnswers answers =
+        new HelperAnswers(
+            resources.exchange(),
+            new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
+            job,
+            System::nanoTime);
     TrainingOutcome outcome =
         new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
             .train(
                 job,
                 new EngineTrainingListener(
-                    reporter, control, listener, checkpointSaver, curve, trees::grow));
-    try {
+                    reporter, control, listener, checkpointSaver, curve, trees::grow),
+                answers);
+    try (answers) {
       if (outcome instanceof TrainingOutcome.Stopped stopped) {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(submitted, job, trees.addTo(finished), changes, loadSeconds)
+          ? finish(submitted, job, trees.addTo(finished), assessor(changes, answers), loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
@@ -266,16 +275,20 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     return new SessionOutcome.Stopped(stopped.iteration());
   }
 
+  private ModelAssessor assessor(DataChanges changes, HelperAnswers answers) {
+    return new ModelAssessor(curve, resources.weights(), changes, answers);
+  }
+
   private SessionOutcome finish(
       ModelProvenance submitted,
       TrainingJob job,
       TrainingOutcome.Finished finished,
-      DataChanges changes,
+      ModelAssessor assessor,
       double loadSeconds)
       throws IOException {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     RunResult result =
-        new ModelSaver(resources.blobs()::putVerified, curve, resources.weights(), changes)
+        new ModelSaver(resources.blobs()::putVerified, assessor)
             .save(attemptSpec, submitted, job, finished, loadSeconds, control);
     return new SessionOutcome.Finished(result.withComputers(ledger.computers()));
   }

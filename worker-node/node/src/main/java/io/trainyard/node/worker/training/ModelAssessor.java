@@ -7,6 +7,7 @@ import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -24,7 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
-record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges changes) {
+record ModelAssessor(
+    ValidationCurve curve, WeightsSource weights, DataChanges changes, TrainingAnswers known) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
@@ -78,7 +80,7 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges c
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
       return Assessor.assess(
-          new FinishedTraining(model, job, heldOut, () -> step(control)), curve, changes);
+          new FinishedTraining(model, job, heldOut, known, () -> step(control)), curve, changes);
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {

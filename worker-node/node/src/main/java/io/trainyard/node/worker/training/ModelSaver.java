@@ -5,9 +5,6 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
-import io.trainyard.engine.assessment.DataChanges;
-import io.trainyard.engine.assessment.ValidationCurve;
-import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -25,8 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
-record ModelSaver(
-    VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights, DataChanges changes) {
+record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   private static final double NANOS = 1e9;
 
   /** Stores a blob and checks what has been stored. */
@@ -58,12 +54,11 @@ record ModelSaver(
                 Math.toIntExact(finished.iteration()))
             .withMargin(finished.margin());
     ModelAssessor.Assessed judged =
-        new ModelAssessor(curve, weights, changes)
-            .assess(
-                new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
-                job,
-                finished,
-                control);
+        assessor.assess(
+            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
+            job,
+            finished,
+            control);
     boolean backtested = provenance.kind().wholeTables().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
     Optional<Assessment> assessment = judged.assessment();

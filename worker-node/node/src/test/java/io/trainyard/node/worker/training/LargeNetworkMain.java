@@ -10,6 +10,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -117,9 +118,8 @@ public final class LargeNetworkMain implements TrainingListener {
     new ModelSaver(
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
-            new ValidationCurve(),
-            file -> folder,
-            DataChanges.NONE)
+            new ModelAssessor(
+                new ValidationCurve(), file -> folder, DataChanges.NONE, TrainingAnswers.NONE))
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null),
             submitted,
