@@ -16,8 +16,6 @@
 
   <properties>
     <unrehearsed>true</unrehearsed>
-    <!-- The quick tests mostly wait for a process, and only one of them starts a cluster. -->
-    <test.programForks>2</test.programForks>
     <trainyard.home>${project.build.directory}/trainyard</trainyard.home>
     <!-- JavaFX draws into memory and needs no display. -->
     <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>
@@ -378,12 +376,6 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <forkCount>${test.programForks}</forkCount>
-            </configuration>
-          </plugin>
-          <plugin>
             <!-- Starts and stops a local cluster and the control center once, to create the class archives that make later starts faster. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -441,14 +433,12 @@
       <!-- These tests start Trainyard so often that class archives pay. -->
       <id>long</id>
       <properties>
-        <test.programForks>1</test.programForks>
         <unrehearsed>false</unrehearsed>
       </properties>
     </profile>
     <profile>
       <id>faults</id>
       <properties>
-        <test.programForks>1</test.programForks>
         <unrehearsed>false</unrehearsed>
       </properties>
     </profile>
