@@ -51,12 +51,6 @@ class Computer:
         command = self.command(os.environ.get("TRAINYARD", "trainyard"), *arguments)
         return subprocess.check_output(command, stdin=subprocess.DEVNULL, text=True)
 
-    def trainyard_outside(self, *arguments: str | Path) -> None:
-        """Runs a command on the real computer, which has a network, with an empty home."""
-        home = {"TRAINYARD_HOME": str(self.folder / "outside")}
-        program = os.environ.get("TRAINYARD", "trainyard")
-        subprocess.run([program, *arguments], env=os.environ | home, check=True)
-
     def limit(self, part_of_core: float) -> None:
         quota = round(part_of_core * PERIOD_MICROSECONDS) if part_of_core < 1 else None
         if (self.cgroup / "cpu.max").exists():

@@ -2,6 +2,7 @@
 
 import argparse
 import json
+import os
 import re
 import subprocess
 import sys
@@ -135,6 +136,11 @@ def main() -> None:
     parser.add_argument("--seeds", type=int, default=1)
     parser.add_argument("--peer", action="store_true", help="also time PyTorch")
     options = parser.parse_args()
+    if "photos" in options.cases and "TRAINYARD_WEIGHTS_DIR" not in os.environ:
+        parser.error(
+            "the simulated computers have no internet: set TRAINYARD_WEIGHTS_DIR to the FOLDER of "
+            "`trainyard encoder fetch dinov2-small --to FOLDER`"
+        )
     with (
         tempfile.TemporaryDirectory(prefix="ty") as folder,
         simulated(Path(folder), len(options.cores)) as computers,

@@ -25,11 +25,6 @@ FASHION = Path("/usr/share/datasets/fashion-mnist")
 def store_data(host: Computer, case: str) -> None:
     if case == "fashion":
         host.trainyard("dataset", "add", FASHION, "--name", "fashion")
-    elif case == "photos":
-        # The simulated computers have no internet.
-        weights = host.folder / "weights"
-        host.trainyard_outside("encoder", "fetch", "dinov2-small", "--to", weights)
-        host.trainyard("encoder", "fetch", "dinov2-small", "--from", weights)
     elif case == "table":
         host.trainyard("dataset", "add", _table(host.folder), "--name", "table", "--label", "y")
 
