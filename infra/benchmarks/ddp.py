@@ -13,7 +13,6 @@ import torch
 from torch import distributed, nn
 from torch.distributed.algorithms.ddp_comm_hooks import powerSGD_hook
 from torch.distributed.algorithms.model_averaging.averagers import PeriodicModelAverager
-from torch.distributed.algorithms.model_averaging.utils import average_parameters
 
 from dataset import Dataset, Split, read_export
 from networks import Layout, build
@@ -63,7 +62,7 @@ def images_per_second(layout: Layout, split: Split, way: str) -> float:
 
 def accuracy_of(network: nn.Module, split: Split) -> float:
     with torch.no_grad():
-        answers = torch.cat([network(part).argmax(1) for part in split.images.split(500)])
+        answers = torch.cat([network(part).argmax(1) for part in torch.split(split.images, 500)])
     return float((answers == split.labels).float().mean())
 
 
@@ -73,12 +72,13 @@ def time_to_accuracy(layout: Layout, data: Dataset, wanted: float) -> str:
     network = build(layout)
     learned = [tensor for tensor in network.parameters() if tensor.requires_grad]
     optimizer = torch.optim.Adam(learned, fused=True)
+    averager = PeriodicModelAverager(period=1)
     order = torch.cat([torch.randperm(len(data.training)) for _ in range(MOST_EPOCHS)])
     seconds = accuracy = 0.0
-    for items in order.split(BATCH * TIMED_STEPS["local SGD"]):
+    for items in torch.split(order, BATCH * TIMED_STEPS["local SGD"]):
         distributed.barrier()
         start = perf_counter()
-        for batch in items.split(BATCH):
+        for batch in torch.split(items, BATCH):
             share = batch[distributed.get_rank() :: distributed.get_world_size()]
             optimizer.zero_grad()
             outputs = network(data.training.images[share])
@@ -86,7 +86,7 @@ def time_to_accuracy(layout: Layout, data: Dataset, wanted: float) -> str:
                 nn.functional.cross_entropy(outputs, data.training.labels[share])
             )
             optimizer.step()
-        average_parameters(iter(learned), distributed.group.WORLD)
+        averager.average_parameters(learned)
         seconds += perf_counter() - start
         if (accuracy := accuracy_of(network, data.test)) >= wanted:
             break

@@ -152,7 +152,8 @@ final class MeasuredHelper {
   }
 
   boolean needsTrial(long now) {
-    return task == null && (!isMeasured() || now - lastAnswer > Math.max(BETWEEN_TRIALS, link));
+    return task == null
+        && (!isMeasured() || now - lastAnswer > Math.max(BETWEEN_TRIALS, Math.round(link)));
   }
 
   Pace pace() {
