@@ -33,11 +33,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("fault")
 @Tag("helpers")
 class JobLossIT extends FaultTest {
-  /** Long enough to go on after the first checkpoint, which is taken after 10 s. */
+  /** Long enough for several segments after the first checkpoint, which is taken after 10 s. */
   private static final TaskRequest FOLDS =
       new TaskRequest(
           SmallDigitsDataset.NAME,
-          40,
+          50,
           32,
           0.001,
           7L,
