@@ -130,6 +130,13 @@ class JobLossIT extends FaultTest {
     String model = cluster.undisturbedModel(FOLDS);
     String run = submit(FOLDS);
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
+      // On an idle computer, most of the run would be over by then.
+      try (SlowedProcess slow = new SlowedProcess(cluster.processes(), Victim.OWNER.worker)) {
+        cluster.awaitRun(
+            run,
+            view -> view.checkpoint() != null || view.state().isTerminal(),
+            FaultTestCluster.TIMEOUT);
+      }
       RunView before =
           cluster.awaitRun(
               run,
