@@ -16,6 +16,7 @@ class SharePlannerTest {
   @ParameterizedTest
   @CsvSource({
     "10, 0, 64, 200",
+    "30, 0, 32, 200",
     "50, 0, 21, 134",
     "10, 100, 60, 200",
     "10, 1000, 32, 200",
