@@ -118,6 +118,8 @@
     <nullaway.version>0.12.12</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <!-- The packages need the bills of materials only of the modules that have a class path in them. -->
+    <installer.skipBom>true</installer.skipBom>
     <!-- Warnings of the compiler and of Error Prone fail the build. -->
     <compiler.warnings>-Werror</compiler.warnings>
 
@@ -406,6 +408,9 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
+            <configuration>
+              <skip>${installer.skipBom}</skip>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -15,6 +15,7 @@
   <description>The control center.</description>
 
   <properties>
+    <installer.skipBom>false</installer.skipBom>
     <!-- A window system in memory: no screen, no X server, no GTK. -->
     <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true</test.jvm>
   </properties>

@@ -497,6 +497,7 @@
                   <goal>makeBom</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <outputDirectory>${windows}</outputDirectory>
                 </configuration>
               </execution>

@@ -1,8 +1,8 @@
 """Forecasts with the publisher's code of Chronos-2, as a reference for Trainyard's graph.
 
-Usage: chronos_medians.py REQUEST.json ANSWER.json
+Reads a request from each line of the input, and prints its answer in a line. Both are JSON.
 
-The request has `files` (the path of the weights) and `groups`. Each group has `past` and `horizon`,
+A request has `files` (the path of the weights) and `groups`. Each group has `past` and `horizon`,
 two numbers of steps, and `members`: the series and then its inputs, which are longer than `past` if
 they are known in advance. The answer has `medians`, and the processor `seconds` on one thread.
 """
@@ -51,9 +51,7 @@ def median(pipeline: Any, group: dict[str, Any]) -> Any:
     return quantiles[0].flatten().tolist()
 
 
-def main(request_file: str, answer_file: str) -> None:
-    torch.set_num_threads(1)
-    request = json.loads(Path(request_file).read_text(encoding="utf-8"))
+def answer(request: dict[str, Any]) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "config.json").write_text(json.dumps(CONFIG))
         Path(folder, "model.safetensors").symlink_to(Path(request["files"][0]).resolve())
@@ -61,9 +59,10 @@ def main(request_file: str, answer_file: str) -> None:
     median(pipeline, request["groups"][0])  # The first pass allocates memory and chooses kernels.
     start = time.process_time()
     medians = [median(pipeline, group) for group in request["groups"]]
-    answer = {"medians": medians, "seconds": time.process_time() - start}
-    Path(answer_file).write_text(json.dumps(answer))
+    return {"medians": medians, "seconds": time.process_time() - start}
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    torch.set_num_threads(1)
+    for line in sys.stdin.buffer:
+        print(json.dumps(answer(json.loads(line))), flush=True)

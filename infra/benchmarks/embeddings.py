@@ -1,8 +1,8 @@
 """Computes embeddings with the publishers' code, as a reference for Trainyard's encoders.
 
-Usage: embeddings.py REQUEST.json ANSWER.json
+Reads a request from each line of the input, and prints its answer in a line. Both are JSON.
 
-The request has `encoder`, `files` (the paths of the weights and the tokenizer), and either `texts`,
+A request has `encoder`, `files` (the paths of the weights and the tokenizer), and either `texts`,
 `clips` (lists of samples), or `pictures` (paths) with the `rows` and `columns` to which they are
 scaled. The answer has `embeddings`, and `seconds`, the processor time that they took on one thread.
 """
@@ -135,9 +135,7 @@ def of_clips(model: Any, request: Request) -> Computation:
     return lambda: torch.stack([embedding(item) for item in request["clips"]])
 
 
-def main(request_file: str, answer_file: str) -> None:
-    torch.set_num_threads(1)
-    request = json.loads(Path(request_file).read_text(encoding="utf-8"))
+def answer(request: Request) -> dict[str, Any]:
     model = load_model(request["encoder"], Path(request["files"][0]))
     kinds = {"texts": of_texts, "pictures": of_pictures, "clips": of_clips}
     compute = next(of(model, request) for kind, of in kinds.items() if kind in request)
@@ -146,9 +144,10 @@ def main(request_file: str, answer_file: str) -> None:
         start = time.process_time()
         embeddings = compute()
         seconds = time.process_time() - start
-    answer = {"embeddings": embeddings.tolist(), "seconds": seconds}
-    Path(answer_file).write_text(json.dumps(answer))
+    return {"embeddings": embeddings.tolist(), "seconds": seconds}
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    torch.set_num_threads(1)
+    for line in sys.stdin.buffer:
+        print(json.dumps(answer(json.loads(line))), flush=True)

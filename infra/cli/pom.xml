@@ -14,6 +14,10 @@
   <name>Trainyard :: cli</name>
   <description>The command line.</description>
 
+  <properties>
+    <installer.skipBom>false</installer.skipBom>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

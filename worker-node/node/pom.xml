@@ -15,6 +15,7 @@
   <description>The node process, master or worker.</description>
 
   <properties>
+    <installer.skipBom>false</installer.skipBom>
     <!-- Many of these tests wait for a timeout of the web server or of a download. -->
     <test.forks>3</test.forks>
   </properties>

@@ -14,6 +14,10 @@
   <name>Trainyard :: cassandra</name>
   <description>The class path of a Cassandra node in a child process, and who may connect to it.</description>
 
+  <properties>
+    <installer.skipBom>false</installer.skipBom>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.trainyard</groupId>

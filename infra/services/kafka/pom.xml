@@ -14,6 +14,10 @@
   <name>Trainyard :: kafka</name>
   <description>The class path and the main class of a Kafka broker in a child process.</description>
 
+  <properties>
+    <installer.skipBom>false</installer.skipBom>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.trainyard</groupId>

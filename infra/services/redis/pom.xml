@@ -16,6 +16,7 @@
   <description>A Redis for the computer that builds Trainyard, in target/lib. Each download is pinned by its hash.</description>
 
   <properties>
+    <installer.skipBom>false</installer.skipBom>
     <conda.channel>https://conda.anaconda.org/conda-forge</conda.channel>
     <conda.cache>${settings.localRepository}/.cache/trainyard-conda</conda.cache>
     <valkey.package>valkey-server-9.1.0-h519b1b1_0</valkey.package>

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The way from a file to an answer through Kafka, Cassandra and Redis. */
-@OwnCluster(OwnCluster.SHARED)
+@OwnCluster
 class ClusterTrainingIT {
-  private final TestCluster cluster = TestCluster.sharedCluster();
+  private final TestCluster cluster = TestCluster.start("--workers", "1");
 
   @Test
   void aRunStreamsItsEpochsAndItsModelAnswers(@TempDir Path folder) throws IOException {

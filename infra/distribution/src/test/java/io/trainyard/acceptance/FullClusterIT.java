@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Kills a worker and brokers of a full local cluster. */
 @OwnCluster(OwnCluster.SHARED_FULL)
-@Tag("long")
+@Tag("fault")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FullClusterIT {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);

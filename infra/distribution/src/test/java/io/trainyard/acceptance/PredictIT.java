@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class PredictIT {
   }
 
   @Test
+  @Tag("long")
   void aNumberIsLearnedPredictedSearchedAndExported() throws IOException {
     StringBuilder table = new StringBuilder("area,garden,price\n");
     for (int i = 0; i < 300; i++) {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.faults.SlowedProcess;
+import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +36,7 @@ class RunControlIT {
   private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> active = new ArrayList<>();
   private final List<String> submitted = new ArrayList<>();
+  private final List<SlowedProcess> slowed = new ArrayList<>();
 
   @BeforeAll
   void keepBothWorkersBusy() {
@@ -43,10 +47,16 @@ class RunControlIT {
     await()
         .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(active).allMatch(run -> state(run).equals("RUNNING")));
+    // These runs only fill the slots, and would take both cores from the tests.
+    cluster.status().services().stream()
+        .filter(service -> service.kind() == ServiceKind.WORKER)
+        .map(worker -> ProcessHandle.of(Objects.requireNonNull(worker.pid())).orElseThrow())
+        .forEach(worker -> slowed.add(new SlowedProcess(worker)));
   }
 
   @AfterAll
   void cancelActiveRuns() {
+    slowed.forEach(SlowedProcess::close);
     cancel(active);
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lets a process run for only about a quarter of the time, until this is closed. */
-final class SlowedProcess implements AutoCloseable {
+public final class SlowedProcess implements AutoCloseable {
   private static final int STEP_MILLIS = 100;
   private static final int STEPS = 4;
 
@@ -18,7 +18,11 @@ final class SlowedProcess implements AutoCloseable {
   private final AtomicInteger step = new AtomicInteger();
 
   SlowedProcess(ClusterProcesses processes, String service) {
-    this.process = processes.process(service);
+    this(processes.process(service));
+  }
+
+  public SlowedProcess(ProcessHandle process) {
+    this.process = process;
     this.steps = executor.scheduleAtFixedRate(this::next, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 

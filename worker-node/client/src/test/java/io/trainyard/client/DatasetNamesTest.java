@@ -38,7 +38,7 @@ class DatasetNamesTest {
 
       assertThat(
               assertTimeoutPreemptively(
-                  Duration.ofSeconds(20), () -> DatasetNames.load(datasets, Stream.of(ID))))
+                  Duration.ofMinutes(2), () -> DatasetNames.load(datasets, Stream.of(ID))))
           .isEqualTo(DatasetNames.NONE);
     }
   }

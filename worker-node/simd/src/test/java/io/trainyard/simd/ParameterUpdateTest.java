@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.OptimizerStep.Group;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,6 +49,20 @@ class ParameterUpdateTest {
       assertThat(values.mismatch(nativeValues)).isEqualTo(-1);
       assertThat(state.mismatch(nativeState)).isEqualTo(-1);
     }
+  }
+
+  /** The correction of the bias makes up for the moments, which start at zero. */
+  @Test
+  void theFirstStepOfAdamIsAsLongAsTheLearningRate() {
+    FloatBuffer values = FloatBuffer.allocate(COUNT);
+    OptimizerStep.Rule adam = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
+    OptimizerStep step = new OptimizerStep(adam, 0.01, 0, 0, 0, GROUPS);
+
+    new ParameterUpdate(values, FloatBuffer.allocate(2 * COUNT), step, 1)
+        .accept(0, new float[] {3, -0.5f}, 0, 2, true);
+
+    assertThat(new float[] {values.get(0), values.get(1)})
+        .containsExactly(new float[] {-0.01f, 0.01f}, within(1e-6f));
   }
 
   private FloatBuffer numbers(int length) {

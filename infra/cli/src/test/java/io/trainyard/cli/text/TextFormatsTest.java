@@ -86,15 +86,16 @@ class TextFormatsTest {
 
   /** A table of 50,000 columns has a line for each. */
   @Test
-  void aTableWithManyRowsIsFormattedAtOnce() {
+  void aTableWithManyRowsIsFormatted() {
     Table table = new Table("~COLUMN", "USE", "~VALUES");
-    IntStream.range(0, 50_000).forEach(i -> table.row("column " + i, "number", "0.5 to " + i));
+    IntStream.range(0, 300_000).forEach(i -> table.row("column " + i, "number", "0.5 to " + i));
 
+    // Work that grows with the square of the rows would take hours.
     List<String> lines =
         assertTimeoutPreemptively(
-            Duration.ofSeconds(20), () -> table.fitted(80, "...").lines(new Style(false)));
+            Duration.ofMinutes(3), () -> table.fitted(80, "...").lines(new Style(false)));
 
-    assertThat(lines).hasSize(50_001);
-    assertThat(lines.get(50_000)).isEqualTo("column 49999  number  0.5 to 49999");
+    assertThat(lines).hasSize(300_001);
+    assertThat(lines.get(300_000)).isEqualTo("column 299999  number  0.5 to 299999");
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -14,18 +13,18 @@ import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,11 +32,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Holds the encoders against those of the publishers' Python code, and prints both speeds. */
 @Tag("long")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PublishersCodeIT {
   private static final Path SCRIPTS = Path.of("../../infra/benchmarks");
   private static final WeightsSource WEIGHTS = new PublishedWeights();
 
+  /** Python takes longer to import PyTorch than to answer. */
+  private static final Map<String, ReferenceScript> RUNNING = new HashMap<>();
+
   @TempDir Path folder;
+
+  @AfterAll
+  static void stopScripts() {
+    RUNNING.values().forEach(ReferenceScript::close);
+    RUNNING.clear();
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -175,21 +184,10 @@ class PublishersCodeIT {
     }
     Map<String, Object> request = new HashMap<>(inputs);
     request.putAll(Map.of("encoder", encoder.key(), "files", files));
-    Path question = Files.write(folder.resolve("request.json"), Json.bytes(request));
-    Path answer = folder.resolve("answer.json");
-    Path log = folder.resolve("log.txt");
-    ProcessBuilder command =
-        new ProcessBuilder(
-            python, SCRIPTS.resolve(script).toString(), question.toString(), answer.toString());
-    command.environment().putAll(Map.of("HF_HUB_OFFLINE", "1", "TOKENIZERS_PARALLELISM", "false"));
-    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    try {
-      assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      process.destroyForcibly();
+    if (!RUNNING.containsKey(script)) {
+      RUNNING.put(script, new ReferenceScript(python, SCRIPTS.resolve(script)));
     }
-    assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-    return Json.tree(Files.readAllBytes(answer));
+    return RUNNING.get(script).ask(request);
   }
 
   private String png(ItemShape shape, int seed) throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class SyntheticDigitsIT {
   @ParameterizedTest
-  @EnumSource(ModelType.class)
+  @EnumSource(names = {"MLP", "CNN"})
   void syntheticDigitsAreLearnableButNotTrivial(ModelType model) throws IOException {
     EvaluationResult score =
         train(

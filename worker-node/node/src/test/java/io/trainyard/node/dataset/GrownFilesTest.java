@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +155,7 @@ class GrownFilesTest extends VersionsFixture {
   }
 
   @Test
+  @Tag("long")
   void stretchedRecordingsAreKnown() throws IOException {
     store(recordings(30), Map.of());
 
@@ -163,6 +165,7 @@ class GrownFilesTest extends VersionsFixture {
   }
 
   @Test
+  @Tag("long")
   void theLastWindowsOfRecordingsAreKnown() throws IOException {
     store(recordings(30), Map.of("window", "20"));
 

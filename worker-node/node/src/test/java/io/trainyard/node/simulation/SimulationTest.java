@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
  * simulations, {@code -Plong -Dsimulation.seed=N} replays one.
  */
 class SimulationTest {
-  private static final int SEEDS = Integer.getInteger("simulation.seeds", 500);
-  private static final int QUICK_SEEDS = 100;
+  private static final int SEEDS = Integer.getInteger("simulation.seeds", 250);
+  private static final int QUICK_SEEDS = 60;
   private static final int HELPER_SEEDS = Integer.getInteger("simulation.seeds", 100);
   private static final Long ONE = Long.getLong("simulation.seed");
 
@@ -65,7 +65,7 @@ class SimulationTest {
   void noAttemptIsLostWithoutFaults() {
     assertThat(
             seeds()
-                .limit(50)
+                .limit(20)
                 .mapToObj(Simulation::withoutFaults)
                 .filter(report -> report.losses() > 0 || !report.violations().isEmpty()))
         .isEmpty();

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class DatabaseRecoveryTest {
   }
 
   @Test
+  @Tag("long")
   void noDamagedPageLosesAnEvent() throws Exception {
     visit("a", true);
     for (long page = Files.size(folder.database()) / 4096; page > 0; page--) {
