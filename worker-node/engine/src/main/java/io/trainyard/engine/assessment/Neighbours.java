@@ -69,7 +69,11 @@ final class Neighbours {
   }
 
   private void offer(ItemScan.Item other) {
-    float distance = Vectors.squaredDistance(item.numbers(), other.numbers(), 0);
+    float farthest =
+        nearest.size() < wanted
+            ? Float.POSITIVE_INFINITY
+            : nearest.get(wanted - 1).squaredDistance();
+    float distance = Vectors.squaredDistance(item.numbers(), other.numbers(), 0, farthest);
     int at = nearest.size();
     while (at > 0 && distance < nearest.get(at - 1).squaredDistance()) {
       at--;

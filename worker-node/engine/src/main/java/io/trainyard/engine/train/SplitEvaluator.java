@@ -43,6 +43,13 @@ public final class SplitEvaluator {
   public interface Answers {
     /** The first item of the batch has this position in the split. */
     void add(long first, Batch batch, float[] answers);
+
+    default Answers and(Answers other) {
+      return (first, batch, answers) -> {
+        add(first, batch, answers);
+        other.add(first, batch, answers);
+      };
+    }
   }
 
   /** Returns the result, or empty if the training was stopped. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one training on the calling thread. */
 public final class TrainingLoop implements RunningTraining {
@@ -37,6 +38,9 @@ public final class TrainingLoop implements RunningTraining {
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceWatch divergence;
   private double validationSeconds;
+
+  /** The sampled answers of the last planned validation, which the test would compute again. */
+  private @Nullable List<HeldOutAnswer> lastValidated;
 
   public TrainingLoop(
       TrainingJob job,
@@ -163,6 +167,7 @@ public final class TrainingLoop implements RunningTraining {
   /** Leaves the tested parameters in the network, with the last moments and counts. */
   private TrainingOutcome testInsteadOfLast(FloatArray parameters) throws IOException {
     listener.lastStateEnds(this);
+    lastValidated = null;
     FloatArray last = network.copyParameters();
     network.restoreParameters(parameters);
     TrainingOutcome outcome = test();
@@ -175,9 +180,7 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private TrainingOutcome test() throws IOException {
-    HeldOutSample sample =
-        HeldOutSample.of(
-            job.validation().items() + job.test().items(), job.layout().target().outputs());
+    HeldOutSample sample = heldOutSample();
     List<HeldOutAnswer> heldOut = new ArrayList<>();
     listener.phaseStarted(TrainingPhase.TEST);
     Optional<EvaluationResult> test =
@@ -190,7 +193,9 @@ public final class TrainingLoop implements RunningTraining {
     if (diverged.isPresent()) {
       return diverged.get();
     }
-    if (splitEvaluator
+    if (lastValidated != null) {
+      heldOut.addAll(lastValidated);
+    } else if (splitEvaluator
         .evaluate(
             job.validation(), TrainingPhase.VALIDATE, sample.collectInto(heldOut, Split.VALIDATION))
         .isEmpty()) {
@@ -213,6 +218,20 @@ public final class TrainingLoop implements RunningTraining {
         List.of());
   }
 
+  private HeldOutSample heldOutSample() {
+    return HeldOutSample.of(
+        job.validation().items() + job.test().items(), job.layout().target().outputs());
+  }
+
+  private SplitEvaluator.Answers validationReceiver() {
+    lastValidated = tally.epochsDone() + 1 < hyperparameters().epochs() ? null : new ArrayList<>();
+    return lastValidated == null
+        ? listener::validationAnswered
+        : heldOutSample()
+            .collectInto(lastValidated, Split.VALIDATION)
+            .and(listener::validationAnswered);
+  }
+
   /** Returns an outcome only if the training ended within the epoch. */
   private Optional<TrainingOutcome> runEpoch() throws IOException {
     if (tally.iterationsLeftInEpoch() > 0) {
@@ -233,8 +252,7 @@ public final class TrainingLoop implements RunningTraining {
       listener.phaseStarted(TrainingPhase.VALIDATE);
       double before = timer.seconds(TrainingPhase.VALIDATE);
       result =
-          splitEvaluator.evaluate(
-              job.validation(), TrainingPhase.VALIDATE, listener::validationAnswered);
+          splitEvaluator.evaluate(job.validation(), TrainingPhase.VALIDATE, validationReceiver());
       validationSeconds = timer.seconds(TrainingPhase.VALIDATE) - before;
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));

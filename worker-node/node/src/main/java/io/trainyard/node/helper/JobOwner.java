@@ -63,6 +63,27 @@ public final class JobOwner {
     this.redis = new ExchangeBackoff(board.runId(), nanoTime);
   }
 
+  /**
+   * Lets helpers begin with jobs that this worker has no time for yet, and notes their results. To
+   * be repeated every few seconds with the jobs that are still missing, because the exchange
+   * forgets.
+   */
+  void offer(Collection<String> missing) {
+    if (missing.isEmpty()) {
+      return;
+    }
+    open.addAll(missing);
+    // Jobs are claimed in their order, and each question crosses the link.
+    for (String job : next()) {
+      if (noteResults(List.of(job)) > 0) {
+        break;
+      }
+    }
+    post();
+    tally.addTimeAhead(nanoTime.getAsLong() - began);
+    began = nanoTime.getAsLong();
+  }
+
   /** Returns when the results of these jobs are stored. */
   public void finish(Collection<String> missing) {
     open.addAll(missing);

@@ -35,12 +35,32 @@ public final class TreeJobs implements SharedJobs {
     this.nanoTime = nanoTime;
   }
 
+  /** For the owner: see {@link JobOwner#offer}. */
+  public void offer(JobOwner.Listener listener, WorkLedger ledger) {
+    owner(listener, ledger).offer(missing());
+  }
+
   /** For the owner: gets all jobs done, unless the listener throws. */
   public Map<TreeLearner.Job, Trees> finish(JobOwner.Listener listener, WorkLedger ledger) {
-    prepare(listener::step);
-    owner = new JobOwner(board, this, listener, ledger, nanoTime);
-    owner.finish(jobs.keySet());
+    JobOwner finishing = owner(listener, ledger);
+    try {
+      finishing.finish(missing());
+    } finally {
+      owner = null;
+    }
     return grown;
+  }
+
+  private JobOwner owner(JobOwner.Listener listener, WorkLedger ledger) {
+    if (owner == null) {
+      prepare(listener::step);
+      owner = new JobOwner(board, this, listener, ledger, nanoTime);
+    }
+    return owner;
+  }
+
+  private List<String> missing() {
+    return jobs.keySet().stream().filter(name -> !grown.containsKey(jobs.get(name))).toList();
   }
 
   @Override
@@ -111,6 +131,9 @@ public final class TreeJobs implements SharedJobs {
 
   @Override
   public void close() {
+    if (owner != null) {
+      owner.clear();
+    }
     learner = null;
   }
 }

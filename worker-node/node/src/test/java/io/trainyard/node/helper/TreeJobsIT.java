@@ -78,6 +78,23 @@ class TreeJobsIT {
   }
 
   @Test
+  void theOwnerKeepsTreesThatAHelperGrewAheadAndRedisHasForgotten() {
+    TreeJobs owner = jobs("worker-1", System::nanoTime);
+    owner.offer(listener(() -> {}), ledger);
+    List<String> posted = board("worker-2").posted();
+    TreeJobs helper = jobs("worker-2", System::nanoTime);
+    helper.prepare(() -> {});
+    helper.run(posted.subList(0, 3), () -> {});
+
+    owner.offer(listener(() -> {}), ledger);
+    assertThat(board("worker-2").posted()).containsExactly(posted.get(3));
+    exchange.delete(posted.toArray(String[]::new));
+
+    assertThat(owner.finish(listener(() -> {}), ledger)).containsOnlyKeys(learner.jobs());
+    assertThat(workers).containsExactly("worker-2", "worker-2", "worker-2", "worker-1");
+  }
+
+  @Test
   void aStopEndsTheJobsBetweenTwoTreesAndFreesThem() {
     AtomicLong steps = new AtomicLong();
     JobOwner.Listener stopping =

@@ -12,6 +12,8 @@ public final class JobTally {
   private final Map<Done, Integer> counts = new HashMap<>();
   private final Map<String, Double> ownNanos = new HashMap<>();
 
+  private long ahead;
+
   private record Done(String kind, String worker) {}
 
   public JobTally(WorkLedger ledger) {
@@ -25,6 +27,11 @@ public final class JobTally {
 
   public void addOwnTime(String kind, double nanos) {
     ownNanos.merge(kind, nanos, Double::sum);
+  }
+
+  /** Helpers have worked for so long while the owner did something else. */
+  public void addTimeAhead(long nanos) {
+    ahead += nanos;
   }
 
   /** Enters the jobs in the ledger, with the time that all of them have taken. */
@@ -47,7 +54,7 @@ public final class JobTally {
   private double nanosOf(String kind, long elapsed) {
     Integer own = counts.get(new Done(kind, ledger.owner()));
     return own == null
-        ? (double) elapsed / counts.values().stream().mapToInt(Integer::intValue).sum()
+        ? (double) (ahead + elapsed) / counts.values().stream().mapToInt(Integer::intValue).sum()
         : ownNanos.getOrDefault(kind, 0.0) / own;
   }
 }

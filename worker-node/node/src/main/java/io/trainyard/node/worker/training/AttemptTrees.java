@@ -12,6 +12,7 @@ import io.trainyard.node.helper.JobOwner;
 import io.trainyard.node.helper.TreeJobs;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Grows the trees of an attempt between the last epoch and the test. No checkpoint has them: a
- * later attempt grows the same ones again. For the training thread.
+ * Grows the trees of an attempt: helpers from the start, and the owner between the last epoch and
+ * the test. No checkpoint has them: a later attempt grows the same ones again. For the training
+ * thread.
  */
-final class AttemptTrees implements JobOwner.Listener {
+final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
+  private static final long BETWEEN_OFFERS = Duration.ofSeconds(1).toNanos();
   private final TrainingJob job;
-  private final JobBoard board;
+  private final TreeJobs jobs;
+  private final boolean shared;
   private final WorkLedger ledger;
   private final RunReporter reporter;
   private final TrainingControl control;
@@ -32,18 +36,31 @@ final class AttemptTrees implements JobOwner.Listener {
   private Map<TreeLearner.Job, Trees> grown = Map.of();
   private double seconds;
   private boolean stopped;
+  private long offered = System.nanoTime() - BETWEEN_OFFERS;
 
   AttemptTrees(
       TrainingJob job,
       JobBoard board,
+      boolean mayGetHelp,
       WorkLedger ledger,
       RunReporter reporter,
       TrainingControl control) {
     this.job = job;
     this.ledger = ledger;
-    this.board = board.ofTrees();
+    this.jobs = new TreeJobs(board.ofTrees(), step -> new TreeLearner(job), System::nanoTime);
+    this.shared = mayGetHelp && job.hyperparameters().trees();
     this.reporter = reporter;
     this.control = control;
+  }
+
+  /** Lets helpers grow trees while this worker trains. To be called every few seconds. */
+  void offer() {
+    if (shared
+        && System.nanoTime() - offered >= BETWEEN_OFFERS
+        && XgBoost.whyUnavailable().isEmpty()) {
+      jobs.offer(this, ledger);
+      offered = System.nanoTime();
+    }
   }
 
   /**
@@ -61,7 +78,7 @@ final class AttemptTrees implements JobOwner.Listener {
     }
     reporter.info("grows boosted trees and a random forest");
     long start = System.nanoTime();
-    try (TreeJobs jobs = new TreeJobs(board, step -> new TreeLearner(job), System::nanoTime)) {
+    try (jobs) {
       grown = jobs.finish(this, ledger);
       seconds = (System.nanoTime() - start) / 1e9;
       reporter.info(
@@ -89,5 +106,10 @@ final class AttemptTrees implements JobOwner.Listener {
   @Override
   public void done(String name, String worker) {
     workers.add(worker);
+  }
+
+  @Override
+  public void close() {
+    jobs.close();
   }
 }

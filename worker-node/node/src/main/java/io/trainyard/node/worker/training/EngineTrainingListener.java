@@ -20,7 +20,7 @@ record EngineTrainingListener(
     TrainingSessionListener listener,
     CheckpointSaver checkpointSaver,
     ValidationCurve curve,
-    Runnable beforeTest)
+    AttemptTrees trees)
     implements TrainingListener {
   /** Of more epochs, the log has only every tenth while they are quick. */
   private static final int MANY_EPOCHS = 30;
@@ -33,6 +33,7 @@ record EngineTrainingListener(
   @Override
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
     checkpointSaver.saveIfDue(training, epochEnded);
+    trees.offer();
   }
 
   /** Also called for steering that is replayed after a resume; the journal already has those. */
@@ -61,7 +62,7 @@ record EngineTrainingListener(
           case SAVE -> RunProgress.Phase.SAVING;
         });
     if (phase == TrainingPhase.TEST) {
-      beforeTest.run();
+      trees.grow();
     }
   }
 

@@ -26,6 +26,7 @@ import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -234,20 +235,26 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             resources,
             listener::checkpointSaved);
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
-    AttemptTrees trees = new AttemptTrees(job, board, ledger, reporter, control);
+    boolean mayGetHelp =
+        resources.exchange().reachesOthers() && !Objects.equals(attemptSpec.spec().workers(), 1);
     HelperAnswers answers =
         new HelperAnswers(
             resources.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             job,
             System::nanoTime);
-    TrainingOutcome outcome =
-        new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
-            .train(
-                job,
-                new EngineTrainingListener(
-                    reporter, control, listener, checkpointSaver, curve, trees::grow),
-                answers);
+    AttemptTrees trees = new AttemptTrees(job, board, mayGetHelp, ledger, reporter, control);
+    TrainingOutcome outcome;
+    try (trees) {
+      trees.offer();
+      outcome =
+          new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
+              .train(
+                  job,
+                  new EngineTrainingListener(
+                      reporter, control, listener, checkpointSaver, curve, trees),
+                  answers);
+    }
     try (answers) {
       if (outcome instanceof TrainingOutcome.Stopped stopped) {
         return stopped(stopped, checkpointSaver);

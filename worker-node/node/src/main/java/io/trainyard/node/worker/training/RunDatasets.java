@@ -60,14 +60,15 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   JobHelp jobHelp(RunToHelp run) {
     JobBoard board = board(run.runId(), run.attempt());
     List<JobHelp> kinds = new ArrayList<>(List.of(encodingHelp(run)));
+    // Trees come before folds, whose networks must cross the link.
+    if (run.spec().hyperparameters().trees() && XgBoost.whyUnavailable().isEmpty()) {
+      Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
+      kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
+    }
     if (run.spec().hyperparameters().folds() > 1) {
       Function<Runnable, FoldLearner> loader =
           step -> new FoldLearner(job(run, step), resources.workerId(), System::nanoTime);
       kinds.add(help(run, board.ofFolds(), own -> new FoldHelp(own, loader, System::nanoTime)));
-    }
-    if (run.spec().hyperparameters().trees() && XgBoost.whyUnavailable().isEmpty()) {
-      Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
-      kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
     }
     return stopped -> {
       BooleanSupplier announcing =
