@@ -3,7 +3,9 @@ package io.trainyard.engine.trees;
 import io.trainyard.engine.targets.Classes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Trees whose leaves add up to an answer. They are one array of floats, in memory, in Redis and in
@@ -83,26 +85,44 @@ public final class Trees {
 
   /** The answer for an item, whose numbers begin at a position of the array. */
   public float[] answer(float[] items, int from) {
-    return answers(items, from, new int[] {count()})[0];
-  }
-
-  /** The answers of the first trees, for each of these ascending counts. */
-  public float[][] answers(float[] items, int from, int[] counts) {
     float[] item = withMeans(items, from);
     float[] sums = new float[outputs];
-    float[][] answers = new float[counts.length][];
+    for (int tree = 0; tree < count(); tree += SIDE_BY_SIDE) {
+      addLeaves(
+          Arrays.copyOfRange(roots, tree, Math.min(count(), tree + SIDE_BY_SIDE)), item, sums);
+    }
+    return answerOf(sums);
+  }
+
+  /**
+   * For each of several items, the answers of the first trees, for each of these ascending counts.
+   * It is twice as fast as one item after the other, because a tree stays in the processor's cache.
+   */
+  public List<float[][]> answers(float[] items, int[] starts, int[] counts) {
+    float[][] rows =
+        IntStream.of(starts).mapToObj(from -> withMeans(items, from)).toArray(float[][]::new);
+    float[][] sums = new float[rows.length][outputs];
+    List<float[][]> answers =
+        Stream.generate(() -> new float[counts.length][]).limit(rows.length).toList();
+    int[] nodes = new int[rows.length];
     for (int stage = 0, tree = 0; stage < counts.length; stage++) {
-      while (tree < counts[stage]) {
-        int end = Math.min(counts[stage], tree + SIDE_BY_SIDE);
-        addLeaves(Arrays.copyOfRange(roots, tree, end), item, sums);
-        tree = end;
+      for (; tree < counts[stage]; tree++) {
+        Arrays.fill(nodes, roots[tree]);
+        addLeaves(nodes, rows, sums);
       }
-      answers[stage] = sums.clone();
-      if (hasSoftmax()) {
-        new Classes(outputs).activate(answers[stage], 0);
+      for (int i = 0; i < rows.length; i++) {
+        answers.get(i)[stage] = answerOf(sums[i]);
       }
     }
     return answers;
+  }
+
+  private float[] answerOf(float[] sums) {
+    float[] answer = sums.clone();
+    if (hasSoftmax()) {
+      new Classes(outputs).activate(answer, 0);
+    }
+    return answer;
   }
 
   private float[] withMeans(float[] items, int from) {
@@ -122,24 +142,45 @@ public final class Trees {
    * Descends several trees in turns and without jumps, so that the processor overlaps their steps.
    */
   private void addLeaves(int[] nodes, float[] item, float[] sums) {
-    int last = numbers.length - 1;
     for (int moved = 1; moved != 0; ) {
       moved = 0;
       for (int i = 0; i < nodes.length; i++) {
-        int at = nodes[i];
-        int input = (int) numbers[at];
-        int unlessLeaf = ~(input >> 31);
-        int toHigher = (int) numbers[Math.min(at + 2, last)];
-        int distance =
-            (item[input & unlessLeaf] < numbers[at + 1] ? BRANCH_LENGTH : toHigher) & unlessLeaf;
-        nodes[i] = at + distance;
-        moved |= distance;
+        moved |= descend(nodes, i, item);
       }
     }
     for (int leaf : nodes) {
-      for (int output = 0; output < outputs; output++) {
-        sums[output] += numbers[leaf + 1 + output];
+      addLeaf(leaf, sums);
+    }
+  }
+
+  /** The same for one tree and several items. */
+  private void addLeaves(int[] nodes, float[][] items, float[][] sums) {
+    for (int moved = 1; moved != 0; ) {
+      moved = 0;
+      for (int i = 0; i < nodes.length; i++) {
+        moved |= descend(nodes, i, items[i]);
       }
+    }
+    for (int i = 0; i < nodes.length; i++) {
+      addLeaf(nodes[i], sums[i]);
+    }
+  }
+
+  /** Moves one of the nodes down, and returns the distance: 0 from a leaf. */
+  private int descend(int[] nodes, int which, float[] item) {
+    int at = nodes[which];
+    int input = (int) numbers[at];
+    int unlessLeaf = ~(input >> 31);
+    int toHigher = (int) numbers[Math.min(at + 2, numbers.length - 1)];
+    int distance =
+        (item[input & unlessLeaf] < numbers[at + 1] ? BRANCH_LENGTH : toHigher) & unlessLeaf;
+    nodes[which] = at + distance;
+    return distance;
+  }
+
+  private void addLeaf(int leaf, float[] sums) {
+    for (int output = 0; output < outputs; output++) {
+      sums[output] += numbers[leaf + 1 + output];
     }
   }
 

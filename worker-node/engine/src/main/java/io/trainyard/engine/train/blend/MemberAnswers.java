@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * How a network and its trees answer an item that none of them has learned.
  *
  * @param wanted the right answer
- * @param boosted for each of the {@link #counts}
+ * @param boosted for each of the {@link #counts}, as far as they are needed
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
 record MemberAnswers(HeldOutAnswer ofNetwork, float[] wanted, float[][] boosted, float[] forest) {

@@ -18,12 +18,16 @@ import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Joins grown trees with the networks of a finished training, and answers the held-out items again.
@@ -37,7 +41,10 @@ public record TreeBlend(
     TrainingOutcome.Finished networks,
     Map<TreeLearner.Job, Trees> grown,
     Runnable step) {
-  private static final int BATCH = 128;
+  private static final int BATCH = 256;
+
+  /** The items that one thread answers at a time. */
+  private static final int PIECE = 64;
 
   /** Takes the seconds in which the trees grew. */
   public TrainingOutcome.Finished finish(double seconds) throws IOException {
@@ -69,11 +76,15 @@ public record TreeBlend(
       scan(
           split,
           (first, batch) ->
-              ComputeThreads.shared()
-                  .map(
-                      batch.items(),
-                      i -> Optional.ofNullable(held.get(first + i)).map(one -> of(one, batch, i)))
-                  .forEach(found -> found.ifPresent(answers::add)));
+              answers.addAll(
+                  of(
+                      LongStream.range(first, first + batch.items())
+                          .mapToObj(held::get)
+                          .filter(Objects::nonNull)
+                          .toList(),
+                      first,
+                      batch,
+                      fold -> MemberAnswers.STAGES - 1)));
     }
     return answers;
   }
@@ -86,11 +97,7 @@ public record TreeBlend(
     scan(
         Split.TEST,
         (first, batch) -> {
-          List<float[]> ofNetworks =
-              networks.networks().stream().map(network -> network.predict(batch)).toList();
-          List<HeldOutAnswer> answers =
-              ComputeThreads.shared()
-                  .map(batch.items(), i -> ofAllFolds(choices, ofNetworks, first, batch, i));
+          List<HeldOutAnswer> answers = ofAllFolds(choices, first, batch);
           FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputs());
           answers.forEach(one -> flat.put(one.answer()));
           evaluator.add(batch, flat.array());
@@ -99,17 +106,24 @@ public record TreeBlend(
     return evaluator.result();
   }
 
-  private HeldOutAnswer ofAllFolds(
-      List<MemberChoice> choices, List<float[]> ofNetworks, long first, Batch batch, int item) {
+  private List<HeldOutAnswer> ofAllFolds(List<MemberChoice> choices, long first, Batch batch)
+      throws IOException {
     int outputs = target().outputs();
-    List<HeldOutAnswer> each = new ArrayList<>();
+    List<HeldOutAnswer> ofNetworks = new ArrayList<>();
     for (int fold = 0; fold < folds(); fold++) {
-      float[] own = Arrays.copyOfRange(ofNetworks.get(fold), item * outputs, (item + 1) * outputs);
-      HeldOutAnswer held =
-          new HeldOutAnswer(Split.TEST, first + item, batch.labelOf(item), own, fold);
-      each.add(of(held, batch, item).mixed(choices.get(fold)));
+      float[] all = networks.networks().get(fold).predict(batch);
+      for (int item = 0; item < batch.items(); item++) {
+        float[] own = Arrays.copyOfRange(all, item * outputs, (item + 1) * outputs);
+        ofNetworks.add(new HeldOutAnswer(Split.TEST, first + item, batch.labelOf(item), own, fold));
+      }
     }
-    return HeldOutAnswer.mean(each);
+    return of(ofNetworks, first, batch, fold -> choices.get(fold).stage()).stream()
+        .map(item -> item.mixed(choices.get(item.ofNetwork().fold())))
+        .collect(Collectors.groupingBy(HeldOutAnswer::index, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(HeldOutAnswer::mean)
+        .toList();
   }
 
   private MemberChoice choice(int fold, List<MemberAnswers> unlearned) {
@@ -130,14 +144,45 @@ public record TreeBlend(
             forest.first(forest.count(), choice.forest())));
   }
 
-  private MemberAnswers of(HeldOutAnswer held, Batch batch, int item) {
-    int from = item * job.layout().itemShape().size();
-    Trees boosted = trees(held.fold(), TreeKind.BOOSTED);
-    return new MemberAnswers(
-        held,
-        target().perfectAnswer(held.label()[0]),
-        boosted.answers(batch.features(), from, MemberAnswers.counts(boosted)),
-        trees(held.fold(), TreeKind.FOREST).answer(batch.features(), from));
+  /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
+  private List<MemberAnswers> of(
+      List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage)
+      throws IOException {
+    Map<Long, List<HeldOutAnswer>> byPiece =
+        held.stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> (one.index() - first) / PIECE * folds() + one.fold(),
+                    TreeMap::new,
+                    Collectors.toList()));
+    List<List<HeldOutAnswer>> pieces = List.copyOf(byPiece.values());
+    return ComputeThreads.shared()
+        .map(pieces.size(), i -> ofOneFold(pieces.get(i), first, batch, lastStage))
+        .stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparingLong(item -> item.ofNetwork().index()))
+        .toList();
+  }
+
+  private List<MemberAnswers> ofOneFold(
+      List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage) {
+    int fold = held.get(0).fold();
+    int size = job.layout().itemShape().size();
+    int[] starts = held.stream().mapToInt(one -> (int) (one.index() - first) * size).toArray();
+    Trees boosted = trees(fold, TreeKind.BOOSTED);
+    Trees forest = trees(fold, TreeKind.FOREST);
+    int[] counts = Arrays.copyOf(MemberAnswers.counts(boosted), lastStage.applyAsInt(fold) + 1);
+    List<float[][]> ofBoosted = boosted.answers(batch.features(), starts, counts);
+    List<float[][]> ofForest = forest.answers(batch.features(), starts, new int[] {forest.count()});
+    return IntStream.range(0, starts.length)
+        .mapToObj(
+            i ->
+                new MemberAnswers(
+                    held.get(i),
+                    target().perfectAnswer(held.get(i).label()[0]),
+                    ofBoosted.get(i),
+                    ofForest.get(i)[0]))
+        .toList();
   }
 
   /** Receives a batch, whose first item has this position in the split. */
