@@ -126,7 +126,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
             .filter(helper -> helper.isMeasured() && helper.task().isEmpty())
             .map(MeasuredHelper::pace)
             .toList();
-    int longest = (int) Math.min(SharePlanner.LONGEST, Math.max(FIRST_LENGTH, next.learned() / 2));
+    int longest = (int) Math.min(SharePlanner.LONGEST, Math.max(FIRST_LENGTH, next.learned() / 3));
     Plan plan = speed.planner().plan(ownPace(next.busyNanos()), free, next.left(), longest);
     planned = plan.workers();
     for (MeasuredHelper helper : roster.all()) {
