@@ -21,6 +21,8 @@
   <logger name="io.netty" level="WARN"/>
   <logger name="io.vertx" level="WARN"/>
   <logger name="io.lettuce" level="WARN"/>
+  <!-- Repeats "Cannot reconnect"; the master's events name the outage and its end. -->
+  <logger name="io.lettuce.core.protocol.ConnectionWatchdog" level="ERROR"/>
   <logger name="com.datastax" level="WARN"/>
 
   <root level="${TRAINYARD_LOG_LEVEL:-INFO}">

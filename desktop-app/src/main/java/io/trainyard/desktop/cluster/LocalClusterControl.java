@@ -10,11 +10,11 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.LocalStart;
 import io.trainyard.localcluster.control.StartFailedException;
 import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.StartPlan;
-import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.util.Map;
@@ -50,6 +50,10 @@ public final class LocalClusterControl {
   /** The supervisor of this computer's cluster, or of its workers for another computer's one. */
   private SupervisorClient supervisor() {
     return new SupervisorClient(home.active());
+  }
+
+  public LocalComputer computer() {
+    return new LocalComputer(home, environment);
   }
 
   /** Empty if the local cluster is not running. */
@@ -94,12 +98,19 @@ public final class LocalClusterControl {
   public LocalClusterStatus start(
       StartIntent intent, Download.Progress onJavaDownload, Consumer<LocalClusterStatus> onStatus)
       throws IOException, InterruptedException {
-    RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
     StartIntent wanted = intent == StartIntent.HOME ? chosen() : intent;
+    return start(wanted.options(home.active(), computer().ports()), onJavaDownload, onStatus);
+  }
+
+  /** The same with all options. */
+  public LocalClusterStatus start(
+      SupervisorOptions wanted,
+      Download.Progress onJavaDownload,
+      Consumer<LocalClusterStatus> onStatus)
+      throws IOException, InterruptedException {
     StartListener listener = new StartListener(onJavaDownload, onStatus);
     try {
-      return new LocalStart(wanted.options(home.active(), ports), environment, listener)
-          .awaitReady(Map.of());
+      return new LocalStart(wanted, environment, listener).awaitReady(Map.of());
     } catch (StartFailedException e) {
       throw new LocalClusterException(e.getMessage() + "\n" + String.join("\n", e.excerpt()), e);
     } finally {

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,9 @@ public interface Navigation {
 
   /** Starts Trainyard on this computer, or switches its mode, and shows the progress. */
   void startLocal(StartIntent intent);
+
+  /** Stops Trainyard on this computer for a change, starts it again, and shows the progress. */
+  void changeLocal(LocalChange change);
 
   /** Opens the New training page to clone this run with changed settings. */
   void cloneWithEdits(RunView run);

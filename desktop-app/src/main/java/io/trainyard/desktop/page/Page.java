@@ -71,6 +71,9 @@ public abstract class Page implements AutoCloseable {
     KeyboardFocus.moveInto(content);
   }
 
+  /** Called each time the user asks for the page, even if it is visible. */
+  public void onOpened() {}
+
   /** Called when the page becomes visible. Starts timers and streams. */
   public void onShown() {}
 

@@ -11,8 +11,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
@@ -23,9 +27,32 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Finds pages and runs by their name. Ctrl+K opens it, Escape closes it. */
+/** Finds pages, actions and runs by their name. Ctrl+K opens it, Escape closes it. */
 final class QuickSearch {
   private static final int MAX_RUNS = 30;
+
+  /** The texts of the buttons on Services that it finds, by their ids. */
+  private static final Map<String, String> ACTIONS =
+      new TreeMap<>(
+          Map.of(
+              "add-computer",
+              "computers.add",
+              "join-cluster",
+              "computers.join",
+              "stop-sharing",
+              "computers.stopSharing",
+              "leave-cluster",
+              "computers.leave",
+              "back-up",
+              "computers.backup",
+              "restore",
+              "computers.restore",
+              "free-space",
+              "computers.storage.free",
+              "stop-services",
+              "services.stop",
+              "cluster-log",
+              "services.log"));
 
   private final PageContext context;
   private final Translations texts;
@@ -48,8 +75,9 @@ final class QuickSearch {
     build();
   }
 
-  /** A run or a page. */
-  private record SearchResult(String title, @Nullable RunView run, @Nullable PageName page) {}
+  /** A run, a page, or the button with this id on a page. */
+  private record SearchResult(
+      String title, @Nullable RunView run, @Nullable PageName page, @Nullable String button) {}
 
   private void build() {
     field.setPromptText(texts.get("shell.findPrompt"));
@@ -125,11 +153,17 @@ final class QuickSearch {
     for (PageName name : PageName.values()) {
       String title = texts.get(name.titleKey());
       if (title.toLowerCase(Locale.ROOT).contains(part)) {
-        searchResult.add(new SearchResult(title, null, name));
+        searchResult.add(new SearchResult(title, null, name, null));
       }
     }
     matching(context.snapshot().runs(), part)
-        .forEach(run -> searchResult.add(new SearchResult(RunTexts.name(run), run, null)));
+        .forEach(run -> searchResult.add(new SearchResult(RunTexts.name(run), run, null, null)));
+    ACTIONS.forEach(
+        (button, key) -> {
+          if (texts.get(key).toLowerCase(Locale.ROOT).contains(part)) {
+            searchResult.add(new SearchResult(texts.get(key), null, PageName.SERVICES, button));
+          }
+        });
     list.getItems().setAll(searchResult);
     list.getSelectionModel().selectFirst();
   }
@@ -167,6 +201,14 @@ final class QuickSearch {
       context.navigation().openRun(searchResult.run().runId());
     } else if (searchResult.page() != null) {
       context.navigation().open(searchResult.page());
+      Optional.ofNullable(searchResult.button()).ifPresent(this::press);
+    }
+  }
+
+  /** If the action does not apply just now, its page shows why. */
+  private void press(String id) {
+    if (overlay.getScene().lookup("#" + id) instanceof ButtonBase button && button.isVisible()) {
+      button.fire();
     }
   }
 

@@ -90,6 +90,12 @@ final class StartProgress {
     clockTimer.stop();
   }
 
+  /** What happens before the start. */
+  void showWork(String what, double share) {
+    title.setText(what);
+    meter.show(share);
+  }
+
   /** Sets when the start counts as slow. */
   void expect(StartIntent intent) {
     slowFrom = began.plus(SLOW.multipliedBy(intent == StartIntent.FULL ? 2 : 1));

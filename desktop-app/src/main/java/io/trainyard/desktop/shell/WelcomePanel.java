@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.ComposeControl;
+import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.control.Buttons;
@@ -19,6 +20,7 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -223,13 +225,46 @@ final class WelcomePanel extends ScrollPane {
   private LocalClusterStatus run(StartIntent intent, TaskProgressReporter task)
       throws IOException, InterruptedException {
     task.report(0, "");
-    return localCluster.start(
-        intent,
-        progress.javaProgress(),
-        status -> {
-          task.report(StartProgress.share(status), "");
-          context.tasks().ui().execute(() -> progress.show(status));
-        });
+    return localCluster.start(intent, progress.javaProgress(), status -> show(status, task));
+  }
+
+  private void show(LocalClusterStatus status, TaskProgressReporter task) {
+    task.report(StartProgress.share(status), "");
+    context.tasks().ui().execute(() -> progress.show(status));
+  }
+
+  /** Makes a change, and starts Trainyard afterwards. */
+  void start(LocalChange change) {
+    showProgress();
+    progress.showWork(change.title(), 0);
+    begin(
+        BackgroundTask.of(change.title(), task -> run(change, task))
+            .onSuccess(
+                status -> {
+                  started(status);
+                  change.then().run();
+                })
+            .onFailure(
+                failure -> {
+                  switchFailed = true;
+                  showFailure(failure, () -> start(change));
+                }));
+  }
+
+  private LocalClusterStatus run(LocalChange change, TaskProgressReporter task)
+      throws IOException, InterruptedException {
+    SupervisorOptions next =
+        change
+            .work()
+            .run(
+                (done, total) -> {
+                  task.reportBytes(done, total);
+                  context
+                      .tasks()
+                      .ui()
+                      .execute(() -> progress.showWork(change.title(), (double) done / total));
+                });
+    return localCluster.start(next, progress.javaProgress(), status -> show(status, task));
   }
 
   private void started(LocalClusterStatus status) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.control.KeyboardFocus;
@@ -172,6 +173,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void open(PageName name) {
+    pages.get(name).onOpened();
     show(pages.get(name));
   }
 
@@ -237,6 +239,11 @@ final class WindowContent implements Navigation, AutoCloseable {
   @Override
   public void startLocal(StartIntent intent) {
     start(() -> welcome.start(intent));
+  }
+
+  @Override
+  public void changeLocal(LocalChange change) {
+    start(() -> welcome.start(change));
   }
 
   /** Shows the progress of a start, or of the one that is under way. */

@@ -3,6 +3,7 @@ package io.trainyard.desktop.text;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -79,6 +80,16 @@ public record EstimateTexts(Translations texts) {
   /** "91 %" or "off by 12,400", for lists. */
   public String figure(RunView run) {
     return figure(of(run).orElse(null), run.testScore());
+  }
+
+  /** Of the run that a search advises, as its conclusion states it; else of this run. */
+  public String figure(RunView run, @Nullable SearchConclusion end) {
+    if (end == null) {
+      return figure(run);
+    }
+    Ranking.Place advised =
+        end.useRunId().equals(end.winner().runId()) ? end.winner() : end.defaultRun();
+    return figure(advised.estimate(), null);
   }
 
   /** The rounded estimate, or else the test score. */

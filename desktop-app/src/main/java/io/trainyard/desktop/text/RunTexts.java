@@ -111,11 +111,16 @@ public record RunTexts(Translations texts) {
         || run.startedAt() == null;
   }
 
-  /** A paused run reports no progress, but its checkpoint contains the completed epochs. */
+  /**
+   * A paused run reports no progress. The checkpoint of an earlier version tells only its epoch.
+   */
   private static double checkpointProgress(RunView run) {
     var checkpoint = run.checkpoint();
     if (checkpoint == null) {
       return 0;
+    }
+    if (checkpoint.totalIterations() != null) {
+      return Math.min(1, (double) checkpoint.iteration() / checkpoint.totalIterations());
     }
     boolean atEnd = checkpoint.validationScore() != null;
     double epochs = atEnd ? checkpoint.epoch() : checkpoint.epoch() - 1;

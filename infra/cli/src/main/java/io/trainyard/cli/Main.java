@@ -1,13 +1,16 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.BackupCommand;
 import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.JoinCommand;
 import io.trainyard.cli.cluster.LeaveCommand;
 import io.trainyard.cli.cluster.PruneCommand;
 import io.trainyard.cli.cluster.RecoverCommand;
+import io.trainyard.cli.cluster.RestoreCommand;
 import io.trainyard.cli.cluster.RotateCommand;
 import io.trainyard.cli.cluster.StartCommand;
 import io.trainyard.cli.cluster.StatusCommand;
+import io.trainyard.cli.cluster.StorageCommand;
 import io.trainyard.cli.cluster.UnshareCommand;
 import io.trainyard.cli.cluster.UpCommand;
 import io.trainyard.cli.doctor.DoctorCommand;
@@ -103,6 +106,9 @@ public final class Main implements Callable<Integer> {
     ClientCommands.addTo(root, context);
     root.addSubcommand(new RecoverCommand(console, cluster, context));
     root.addSubcommand(new PruneCommand(context));
+    root.addSubcommand(new StorageCommand(console, cluster, context));
+    root.addSubcommand(new BackupCommand(console, cluster));
+    root.addSubcommand(new RestoreCommand(console, cluster));
     root.addSubcommand("worker", WorkerCommand.with(console, cluster, context));
     CommandFailureHandler failures = new CommandFailureHandler(console, cluster);
     root.setExecutionExceptionHandler(failures).setParameterExceptionHandler(failures);

@@ -48,8 +48,10 @@ class JoinIT {
 
         joining.unplug();
         awaitState(JOINED, "LOST", sharing);
+        awaitEvent("laptop has been cut off since ", sharing);
         joining.plugIn();
         awaitState(JOINED, "UP", sharing);
+        awaitEvent(" and was back after ", sharing);
 
         assertThat(joining.trainyard(join.split(" ", -1)).err()).contains("has already joined");
         succeed(joining, "leave");
@@ -88,6 +90,14 @@ class JoinIT {
         // Each look starts a JVM.
         .pollInterval(Duration.ofSeconds(4))
         .until(() -> stateOf(worker, sharing).equals(state));
+  }
+
+  private static void awaitEvent(String text, Computer sharing) {
+    await(text)
+        .atMost(MINUTES)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(4))
+        .until(() -> succeed(sharing, "status").out().contains(text));
   }
 
   private static String stateOf(String worker, Computer sharing) {

@@ -42,23 +42,19 @@ class OperatorRecipesIT {
 
   @Test
   void theRestoreBringsBackWhatTheBackupSaved(@TempDir Path folder) throws IOException {
-    List<String> recipes =
-        Pattern.compile("```\n(trainyard down\n.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(PAGE))
-            .results()
-            .map(block -> block.group(1))
-            .toList();
-    assertThat(recipes).hasSize(2);
+    String file = folder.resolve("backup.zip").toString();
+    assertThat(Files.readString(PAGE)).contains("trainyard backup FILE", "trainyard restore FILE");
 
-    run(recipes.get(0), folder);
-    assertThat(cluster.trainyard("dataset", "rm", DATASET).exitCode()).isZero();
-    assertThat(cluster.trainyard("dataset", "list").out()).doesNotContain(DATASET);
-    run(recipes.get(1), folder);
+    assertThat(cluster.succeed("backup", file).out()).startsWith("Backing up ");
+    cluster.succeed("dataset", "rm", DATASET);
+    assertThat(cluster.succeed("dataset", "list").out()).doesNotContain(DATASET);
+    cluster.succeed("restore", file, "--yes");
 
-    assertThat(cluster.trainyard("dataset", "list").out()).contains(DATASET);
+    assertThat(cluster.succeed("dataset", "list").out()).contains(DATASET);
+    assertThat(cluster.succeed("storage", "--json").json().at("/bytes/DATASETS").asLong())
+        .isPositive();
   }
 
-  /** The test of the backup runs these commands. */
   @Test
   void theUpgradeOfAnArchiveOnlyStopsAndStarts() throws IOException {
     String row =
@@ -100,28 +96,5 @@ class OperatorRecipesIT {
               JsonNode health = cluster.getJson("/health");
               assertThat(health.path("status").asText()).as(health.toString()).isEqualTo("UP");
             });
-  }
-
-  /** Runs a recipe in which the default home folder stands for that of the test's cluster. */
-  private void run(String recipe, Path folder) {
-    Path home = cluster.home();
-    String script =
-        recipe
-            .replace("~/.trainyard-before", folder.resolve("before").toString())
-            .replace("~", home.resolve("..").normalize().toString())
-            .replace(".trainyard", home.getFileName().toString());
-    Map<String, String> environment =
-        Map.of(
-            "TRAINYARD_HOME",
-            home.toString(),
-            "TRAINYARD_PORTS",
-            "any",
-            "PATH",
-            Path.of("target/trainyard/bin").toAbsolutePath() + ":" + System.getenv("PATH"));
-
-    ShellCommand.Result result =
-        ShellCommand.run(folder, environment, List.of("sh", "-ec", script));
-
-    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
   }
 }

@@ -15,6 +15,7 @@ import io.trainyard.localcluster.port.PortGuard;
 import io.trainyard.localcluster.port.PortReservations;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.process.ChildProcess;
+import io.trainyard.localcluster.process.DaemonThreads;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import io.trainyard.localcluster.process.StartedProcessesFile;
@@ -28,6 +29,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +53,8 @@ public final class LocalCluster implements AutoCloseable {
   private final SupervisorThread supervisorThread;
   private final LocalWorkers workers;
   private final LocalSharing sharing;
+  private final ScheduledExecutorService reports =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("service-report"));
 
   /** Prepares the folder and the ports, and starts nothing. */
   private LocalCluster(
@@ -129,6 +135,11 @@ public final class LocalCluster implements AutoCloseable {
           new LocalCluster(
               lock, home, LocalClusterFolder.of(home, topology), topology, ports, installation);
       ClusterFile.of(topology, cluster.endpoints()).write(home.clusterFile());
+      if (topology.masters() > 0) {
+        new ServiceReporter(
+                home.serviceReport(), LocalClusterFolder.of(home, topology), Clock.systemUTC())
+            .follow(cluster.supervisorThread, cluster.reports);
+      }
       cluster.supervisorThread.start();
       cluster.sharing().reopen();
       return cluster;
@@ -193,7 +204,9 @@ public final class LocalCluster implements AutoCloseable {
   public void close() throws IOException {
     try {
       supervisorThread.close();
+      endReports();
       LocalClusterConfig config = workers.config();
+      PatientFiles.delete(config.home().serviceReport());
       PatientFiles.delete(config.home().clusterFile());
       PatientFiles.delete(config.folder().startedProcessesFile());
       PatientFiles.deleteTree(config.folder().scratch());
@@ -207,6 +220,13 @@ public final class LocalCluster implements AutoCloseable {
       if (lock != null) {
         lock.close();
       }
+    }
+  }
+
+  /** Waits for a report that is being written, so that no part of it stays. */
+  private void endReports() {
+    if (!reports.isShutdown()) {
+      CompletableFuture.runAsync(reports::shutdown, reports).join();
     }
   }
 
@@ -239,6 +259,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Ends what a crash has left, and completes or discards a move. Needs the home's lock. */
   static int recover(TrainyardHome home) throws IOException, InterruptedException {
     PatientFiles.delete(home.clusterFile());
+    PatientFiles.delete(home.serviceReport());
     int ended = terminateOrphans(home);
     MoveCommit.recover(home);
     return ended;

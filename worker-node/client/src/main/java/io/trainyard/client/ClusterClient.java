@@ -5,15 +5,20 @@ import io.trainyard.client.http.Calls;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.ComputerList;
+import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.Leftovers;
+import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.RecoveryReport;
+import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.run.RunTimeline;
 import java.time.Duration;
 
 /**
@@ -63,6 +68,39 @@ public final class ClusterClient {
   /** Permanently deletes the leftovers that are older than an hour, and counts them. */
   public Leftovers prune() {
     return calls.json(Call.of(Route.LEFTOVERS_PRUNE).within(AUDIT), Leftovers.class);
+  }
+
+  public ComputerList computers() {
+    return calls.json(Call.of(Route.COMPUTERS), ComputerList.class);
+  }
+
+  /** The alerts and events since the start of the master. */
+  public EventList events() {
+    return calls.json(Call.of(Route.CLUSTER_EVENTS), EventList.class);
+  }
+
+  /** The last hour of a service or worker; without samples if its name is unknown. */
+  public LoadHistory loadOfService(String name) {
+    return calls.json(Call.of(Route.CLUSTER_LOAD).query("service", name), LoadHistory.class);
+  }
+
+  /** The last hour of a computer; without samples if its name is unknown. */
+  public LoadHistory loadOfComputer(String name) {
+    return calls.json(Call.of(Route.CLUSTER_LOAD).query("computer", name), LoadHistory.class);
+  }
+
+  /** How the workers of a run have spent their time. The master knows this for recent runs. */
+  public RunTimeline timeline(String run) {
+    return calls.json(Call.of(Route.RUN_TIMELINE, run), RunTimeline.class);
+  }
+
+  public StorageReport storage() {
+    return calls.json(Call.of(Route.STORAGE).within(AUDIT), StorageReport.class);
+  }
+
+  /** Deletes the encoders that no run uses, and returns what is stored afterwards. */
+  public StorageReport freeStorage() {
+    return calls.json(Call.of(Route.STORAGE_FREE).within(AUDIT), StorageReport.class);
   }
 
   public WorkerList workers() {

@@ -1,7 +1,10 @@
 package io.trainyard.node;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.config.NodeConfig;
@@ -17,6 +20,7 @@ import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.OnDemandResources;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
+import io.trainyard.node.master.StorageService;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.master.WorkerService;
 import io.trainyard.node.master.assessment.AssessmentService;
@@ -27,10 +31,16 @@ import io.trainyard.node.master.dispatch.MasterMeters;
 import io.trainyard.node.master.dispatch.WeightsReadiness;
 import io.trainyard.node.messaging.HeartbeatReader;
 import io.trainyard.node.messaging.RecordSender;
+import io.trainyard.node.metrics.LoadMeter;
+import io.trainyard.node.monitor.Monitor;
+import io.trainyard.node.monitor.Observer;
 import io.trainyard.node.service.Datasets;
+import io.trainyard.node.service.HealthProbe;
+import io.trainyard.node.service.Workers;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.weights.WeightsService;
 import io.trainyard.store.log.Partition;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -81,7 +91,14 @@ final class MasterNode {
     DemandSignal demand =
         new DemandSignal(config.demandFile(), datasets.uploads()::countUses, timer);
     MasterCore core = core(datasets, encoders.readiness(), demand);
-    startCore(core, demand);
+    Workers workers = new WorkerService(shared.journal(), core);
+    Monitor monitor =
+        new Monitor(
+            config.nodeId(),
+            config.computer().map(this::computer),
+            workers,
+            shared.journal()::registry);
+    startCore(core, demand, monitor);
     ModelService models = stores.models();
     RunSettings settings =
         new RunSettings(resources(new CurrentResources(core.workers(), encoders)));
@@ -93,14 +110,16 @@ final class MasterNode {
             core.waitReasons(),
             history,
             models);
+    HealthProbe health =
+        shared.health(
+            config,
+            version,
+            HealthChecks.workers(
+                core.workers()::countUp, core.workers()::taskPartitions, demand::isMetInTime),
+            nodeResources);
     NodeServices services =
         new NodeServices.MasterServices(
-            shared.health(
-                config,
-                version,
-                HealthChecks.workers(
-                    core.workers()::countUp, core.workers()::taskPartitions, demand::isMetInTime),
-                nodeResources),
+            health,
             shared.kafkaStatus(),
             shared.liveStream(),
             runs,
@@ -122,13 +141,36 @@ final class MasterNode {
                 id -> datasets.find(id).warnings(),
                 stores::versions),
             encoders,
-            new WorkerService(shared.journal(), core),
+            workers,
             stores.auditor(runs),
             stores.recovery(datasets),
             stores.transfers(datasets, history, version),
-            stores.startTokens());
+            stores.startTokens(),
+            monitor,
+            new StorageService(shared.blobs(), shared.journal()::registry));
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
+    startMonitor(monitor, health, workers);
+  }
+
+  private Computer computer(String name) {
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return new Computer(
+        name,
+        Runtime.getRuntime().availableProcessors(),
+        memory,
+        null,
+        ComputeThreads.shared().limit());
+  }
+
+  private void startMonitor(Monitor monitor, HealthProbe health, Workers workers) {
+    ScheduledExecutorService thread = nodeResources.scheduler("monitor");
+    // The supervisor reports the master's memory.
+    LoadMeter load = LoadMeter.start(thread, config.dataDir(), () -> 0);
+    monitor.start(
+        new Observer(health, workers, load, shared.meters(), config.home(), shared.clock()),
+        thread);
   }
 
   private ClusterResources resources(ClusterResources current) {
@@ -165,7 +207,7 @@ final class MasterNode {
   }
 
   /** Every call to the core runs on the master thread. */
-  private void startCore(MasterCore core, DemandSignal demand) {
+  private void startCore(MasterCore core, DemandSignal demand, Monitor monitor) {
     CoalescingTask tickTask =
         new CoalescingTask(
             masterThread,
@@ -184,7 +226,10 @@ final class MasterNode {
     HeartbeatReader heartbeats =
         new HeartbeatReader(
             shared.log(),
-            (heartbeat, at) -> tickTask.runAfter(() -> core.onHeartbeat(heartbeat, at)));
+            (heartbeat, at) -> {
+              tickTask.runAfter(() -> core.onHeartbeat(heartbeat, at));
+              monitor.onHeartbeat(heartbeat, at);
+            });
     nodeResources.closeLater("heartbeats", heartbeats).start();
     repeat(TICK_INTERVAL, TICK_INTERVAL, tickTask);
     repeat(

@@ -2,6 +2,7 @@ package io.trainyard.node;
 
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.engine.runtime.NativeRuntime;
+import io.trainyard.engine.runtime.ProcessMemory;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.loading.DatasetLoader;
@@ -12,6 +13,7 @@ import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
+import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.worker.Worker;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
 import io.trainyard.store.NamedThreads;
@@ -85,6 +87,8 @@ final class WorkerNode {
                 config.nodeId(),
                 address.toString(),
                 config.computer(),
+                LoadMeter.start(
+                    nodeResources.scheduler("load"), config.dataDir(), ProcessMemory::bytes),
                 shared.log(),
                 shared.journal(),
                 backend,

@@ -10,9 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -178,19 +175,8 @@ final class ItemGallery extends VBox {
   }
 
   private void open(int index) {
-    at(index)
-        .ifPresent(
-            item -> {
-              Dialog<ButtonType> dialog = new Dialog<>();
-              dialog.initOwner(getScene().getWindow());
-              dialog.setTitle(item.name());
-              dialog.getDialogPane().setContent(new ItemViews(texts).large(item));
-              dialog.getDialogPane().getStylesheets().addAll(getStylesheets());
-              dialog
-                  .getDialogPane()
-                  .getButtonTypes()
-                  .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
-              dialog.show();
-            });
+    if (at(index).isPresent()) {
+      new LargeItemDialog(texts, grid, index).show(this);
+    }
   }
 }

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
@@ -71,7 +72,13 @@ final class TrainBar extends VBox {
         .forEach(one -> one.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
     Nodes.fillWidth(model);
-    getChildren().addAll(error, LabelFactory.line(8, model, other, train), explanation(), reason);
+    VBox sentences = new VBox(6, model, explanation(), reason);
+    Nodes.fillWidth(sentences);
+    // The bar grows upwards with its sentences, so only its lower edge stays under the pointer.
+    HBox line = new HBox(8, sentences, other, train);
+    line.setAlignment(Pos.BOTTOM_LEFT);
+    sentences.setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(error, line);
     preview.name().addListener((o, before, now) -> showPlan());
     getStyleClass().addAll("card", "train-bar");
     setMinHeight(USE_PREF_SIZE);
@@ -176,7 +183,7 @@ final class TrainBar extends VBox {
           texts.get(
               "datasets.recommended",
               name(answer.plan().best().model()),
-              texts.formats().expected(answer.time())));
+              answer.plan().time(answer.time())));
       plan.setText(answer.plan().sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.plan().best().choice()));
     }

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,15 @@ record TrainingPlan(Translations texts, Recommendation best, @Nullable EncoderVi
         .filter(reason -> reason.code().equals(ReasonCode.PICTURES_SMALL_FOR_ENCODER.name()))
         .forEach(reason -> ReasonTexts.text(texts, reason).ifPresent(all::add));
     return String.join(" ", all);
+  }
+
+  /** The speed of a download is unknown, so the time leaves it out, and says so. */
+  String time(Duration training) {
+    String expected = texts.formats().expected(training);
+    return weights == null || weights.state() == EncoderView.State.STORED
+        ? expected
+        : texts.get(
+            "datasets.plan.afterDownload", expected, texts.formats().bytes(weights.bytes()));
   }
 
   private String test(String kind, long items, @Nullable Boolean foldsLearnAll) {

@@ -151,6 +151,16 @@ public final class UploadPreviewViewModel {
         });
   }
 
+  /** Forecasts the number of rows. */
+  public void count(int steps) {
+    change("", preview -> ForecastChoice.counting(options, preview, steps));
+  }
+
+  /** The value of an option that the user has set; empty if there is none. */
+  public String option(String field) {
+    return options.fields().getOrDefault(field, "");
+  }
+
   /** Sets an option that says how rows become series; an empty value leaves it to the master. */
   public void read(String field, String value) {
     change("", preview -> ForecastChoice.reading(options, preview, field, value));

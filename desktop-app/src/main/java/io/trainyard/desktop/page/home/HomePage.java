@@ -117,7 +117,7 @@ public final class HomePage extends Page {
     return line(run.runId(), RunTexts.name(run), reason, open, LabelFactory.muted(reason));
   }
 
-  /** The line of a search shows the result of its best trial. */
+  /** The line of a search shows the result of the run that it advises, or of its best trial. */
   private Node endedLine(RunEntry entry) {
     RunEntryTexts words = new RunEntryTexts(texts);
     StatePill state = new StatePill();
@@ -127,7 +127,7 @@ public final class HomePage extends Page {
     ago.textProperty().bind(Bindings.createStringBinding(since, context.connection().snapshot()));
     ago.setMinWidth(84);
     ago.setAlignment(Pos.CENTER_RIGHT);
-    Label score = new Label(new EstimateTexts(texts).figure(entry.run()));
+    Label score = new Label(new EstimateTexts(texts).figure(entry.run(), entry.conclusion()));
     score.setMinWidth(Label.USE_PREF_SIZE);
     DatasetNames names = context.snapshot().datasets();
     String about = entry.group() == null ? names.of(entry.run()) : words.size(entry.group());

@@ -12,6 +12,7 @@ import io.trainyard.desktop.chart.ValueAxisRange;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
@@ -22,8 +23,8 @@ import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The charts of a run: the loss, and beside it the score, the speed, or what the worker uses. Use
- * it on the JavaFX thread.
+ * The charts of a run: the loss, and beside it the score, the speed, what the worker uses, or the
+ * log. Use it on the JavaFX thread.
  */
 final class RunChartsView extends HBox implements AutoCloseable {
   private static final int TRAINING = 0;
@@ -41,6 +42,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
   private final LiveChart throughput;
   private final LiveChart processor;
   private final LiveChart memory;
+  private final LogCard log;
   private boolean active;
   private @Nullable LiveChart selected;
 
@@ -53,6 +55,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
     this.throughput = chart("throughput");
     this.processor = chart("cpu");
     this.memory = chart("memory");
+    this.log = LogCard.ofRun(texts, context.tasks());
     getStyleClass().add("run-columns");
     for (PanelCard card : List.of(lossCard(), otherCard())) {
       setHgrow(card, Priority.ALWAYS);
@@ -93,6 +96,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
     choice.add(texts.get("run.chart.throughput"), () -> select(card, throughput));
     choice.add(texts.get("run.chart.cpu"), () -> select(card, processor));
     choice.add(texts.get("run.chart.memory"), () -> select(card, memory));
+    choice.add(texts.get("run.log"), () -> showLog(card)).setId("log-beside");
     choice.select(0);
     return card;
   }
@@ -103,6 +107,19 @@ final class RunChartsView extends HBox implements AutoCloseable {
     setActive(active);
   }
 
+  private void showLog(PanelCard card) {
+    selected = null;
+    card.body(log.lines());
+    setActive(active);
+  }
+
+  /** Shows new lines if the log is visible. */
+  void refreshLog() {
+    if (selected == null) {
+      log.refresh();
+    }
+  }
+
   /** Second 0 of the time axis, in milliseconds since the epoch. */
   static long origin(RunView run) {
     return (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
@@ -110,6 +127,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
 
   /** Switches to another run. */
   void show(RunTelemetry telemetry, RunView run) {
+    log.show(telemetry.logBuffer());
     long origin = origin(run);
     String training = texts.get("run.curve.training");
     String validation = texts.get("run.curve.validation");

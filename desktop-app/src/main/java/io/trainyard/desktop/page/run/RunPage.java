@@ -60,6 +60,7 @@ public final class RunPage extends Page {
   private final KeyFiguresCard figures = new KeyFiguresCard();
   private final ChartPreferences chartPreferences;
   private final RunChartsView charts;
+  private final TimelineCard timeline;
   private final Label networkOnly;
   private final LogCard log;
   private final RunDetailsCard details;
@@ -97,6 +98,7 @@ public final class RunPage extends Page {
     this.viewModel = new RunViewModel(context);
     this.chartPreferences = new ChartPreferences(context.preferences(), "run.view", chartSettings);
     this.charts = new RunChartsView(context, chartSettings);
+    this.timeline = new TimelineCard(context);
     this.log = LogCard.ofRun(texts, context.tasks());
     this.details = new RunDetailsCard(context, log);
     this.queued = new QueuedRunView(texts);
@@ -111,7 +113,8 @@ public final class RunPage extends Page {
             chooser -> saveDialog.apply(chooser, page.getScene().getWindow()),
             browser);
     this.networkOnly = LabelFactory.wrapped(texts.get("run.chart.networkOnly"), "caption");
-    VBox training = new VBox(preparation, figures, failure, queued, items, charts, networkOnly);
+    VBox training =
+        new VBox(preparation, figures, failure, queued, items, charts, timeline, networkOnly);
     training.getStyleClass().add("run-column");
     this.views = new RunViews(context, training, details.card(), files);
     build();
@@ -257,6 +260,8 @@ public final class RunPage extends Page {
     }
     chartSettings.expectedEnd().set(now.axisEnd());
     log.refresh();
+    charts.refreshLog();
+    timeline.show(run);
   }
 
   /** The moments before and after the encoding, in which the charts would only flash up. */

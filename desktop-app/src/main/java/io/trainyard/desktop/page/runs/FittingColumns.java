@@ -13,7 +13,7 @@ import javafx.scene.control.TableView;
 final class FittingColumns {
   /** The ids of the columns that make room, in this order. */
   private static final List<String> DISPENSABLE =
-      List.of("rate", "lossCurve", "took", "model", "progress", "labels");
+      List.of("rate", "lossCurve", "took", "model", "progress", "labels", "submitted");
 
   private static final double SCROLL_BAR = 16;
 

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
@@ -50,6 +51,11 @@ public record RunEntry(RunView run, @Nullable RunGroup group) {
   /** The search whose trials it shows; empty for runs. */
   public Optional<String> searchId() {
     return group == null ? Optional.empty() : group.searchId();
+  }
+
+  /** Null unless it is a search that has come to one. */
+  public @Nullable SearchConclusion conclusion() {
+    return group == null || group.search() == null ? null : group.search().conclusion();
   }
 
   /** Whether the run has ended, or all runs of the group and the search itself. */

@@ -77,7 +77,7 @@ final class RunsTableColumns {
     columns.add(
         common(
             "labels",
-            100,
+            120,
             run -> String.join(", ", labels.getOrDefault(run.runId(), List.of())),
             ""));
     columns.add(hidden(testLoss()));
@@ -96,12 +96,11 @@ final class RunsTableColumns {
     columns.add(hidden(text("why", 220, this::reason, "muted")));
     columns.add(hidden(whole("priority", 76, RunView::priority)));
     columns.add(
-        hidden(
-            number(
-                "submitted",
-                150,
-                entry -> entry.runs().get(0).submittedAt().toEpochMilli(),
-                entry -> formats.dayAndTime(entry.runs().get(0).submittedAt()))));
+        number(
+            "submitted",
+            150,
+            entry -> entry.runs().get(0).submittedAt().toEpochMilli(),
+            entry -> formats.dayAndTime(entry.runs().get(0).submittedAt())));
     columns.add(duration());
     return columns;
   }
@@ -110,7 +109,8 @@ final class RunsTableColumns {
     EstimateTexts scores = new EstimateTexts(texts);
     RunColumn column = new RunColumn(entry -> SortValue.ofScore(rows.shared().score(entry.run())));
     return numeric(
-        titled(column, SCORE, scores.heading(), 150), entry -> scores.figure(entry.run()));
+        titled(column, SCORE, scores.heading(), 150),
+        entry -> scores.figure(entry.run(), entry.conclusion()));
   }
 
   private TableColumn<RunRow, ?> duration() {

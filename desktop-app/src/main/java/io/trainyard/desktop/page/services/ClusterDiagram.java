@@ -1,10 +1,12 @@
 package io.trainyard.desktop.page.services;
 
+import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import javafx.geometry.Orientation;
 import javafx.scene.Group;
 import javafx.scene.control.Tooltip;
@@ -25,6 +27,7 @@ final class ClusterDiagram extends Pane {
   private final Group connections = new Group();
   private final List<List<VBox>> rows = new ArrayList<>();
   private List<List<ServiceSummary>> shown = List.of();
+  private Consumer<String> onClick = name -> {};
 
   ClusterDiagram() {
     getChildren().add(connections);
@@ -35,16 +38,25 @@ final class ClusterDiagram extends Pane {
   /** Boxes beside each other, and their place. */
   private record Line(List<VBox> boxes, double top, double boxWidth, double height) {}
 
+  /** The listener receives the name of a service. */
+  void setOnClick(Consumer<String> listener) {
+    onClick = listener;
+  }
+
   void show(List<List<ServiceSummary>> services) {
     if (services.equals(shown)) {
       return;
     }
     shown = services;
+    ClickableNode.updateKeepingFocus(this, this::createBoxes);
+  }
+
+  private void createBoxes() {
     getChildren().setAll(connections);
     rows.clear();
-    for (List<ServiceSummary> row : services) {
+    for (List<ServiceSummary> row : shown) {
       if (!row.isEmpty()) {
-        List<VBox> boxes = row.stream().map(ClusterDiagram::box).toList();
+        List<VBox> boxes = row.stream().map(this::box).toList();
         rows.add(boxes);
         getChildren().addAll(boxes);
       }
@@ -56,7 +68,7 @@ final class ClusterDiagram extends Pane {
     requestParentLayout();
   }
 
-  private static VBox box(ServiceSummary service) {
+  private VBox box(ServiceSummary service) {
     HBox head =
         LabelFactory.line(
             2,
@@ -64,7 +76,9 @@ final class ClusterDiagram extends Pane {
             LabelFactory.spacer(),
             new StatePill(service.tone(), service.word()));
     VBox box = new VBox(head);
-    box.getStyleClass().add("service-node");
+    box.getStyleClass().addAll("service-node", "pickable");
+    box.setId("service-" + service.name());
+    ClickableNode.makeClickable(box, service.name(), () -> onClick.accept(service.name()));
     if (service.tone() == StatusTone.WARNING || service.tone() == StatusTone.DANGER) {
       box.getStyleClass().add(service.tone().style());
     }

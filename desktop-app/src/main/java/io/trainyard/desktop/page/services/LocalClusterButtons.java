@@ -45,6 +45,7 @@ final class LocalClusterButtons {
             texts.get("shell.unanswered.here"),
             () -> context.preferences().change(now -> now.withCluster(null)));
     stop = Buttons.of(Material2MZ.STOP, texts.get("services.stop"), this::stop);
+    stop.setId("stop-services");
     workers.setText(texts.get("services.workers"));
     workers.setGraphic(new FontIcon(Material2MZ.MEMORY));
     workers.setId("workers");

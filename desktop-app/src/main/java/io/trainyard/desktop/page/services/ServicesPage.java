@@ -16,11 +16,13 @@ import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.ServiceNames;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
@@ -43,11 +45,15 @@ import org.kordamp.ikonli.material2.Material2MZ;
 public final class ServicesPage extends Page {
   private static final Duration POLL_INTERVAL = Duration.seconds(3);
   private static final int POLLS_PER_MONITORING_CHECK = 5;
+  private static final int POLLS_PER_STORAGE_CHECK = 40;
 
   private final LocalClusterControl localCluster;
   private final Node otherClusters;
   private final StoppedCard stopped;
   private final ModeCard mode;
+  private final ComputersCard computers;
+  private final EventsCard events;
+  private final StorageCard storage;
   private final ClusterDiagram diagram = new ClusterDiagram();
   private final VBox body = new VBox(16);
   private final VBox faults = new VBox(8);
@@ -68,6 +74,7 @@ public final class ServicesPage extends Page {
   private @Nullable LocalClusterStatus status;
   private OptionalDouble cacheHits = OptionalDouble.empty();
   private int polls;
+  private @Nullable LoadDialog load;
 
   /**
    * Creates the page.
@@ -86,6 +93,11 @@ public final class ServicesPage extends Page {
     this.otherClusters = otherClusters;
     stopped = new StoppedCard(context);
     mode = new ModeCard(context);
+    computers =
+        new ComputersCard(context, localCluster, name -> showLoad(name, /* ofComputer= */ true));
+    events = new EventsCard(context);
+    storage = new StorageCard(context, localCluster.computer());
+    diagram.setOnClick(name -> showLoad(idOf(name), /* ofComputer= */ false));
     diagramCard = new TitledCard(texts.get("services.picture"), diagram);
     diagram.setMinHeight(ClusterDiagram.USE_PREF_SIZE);
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -125,6 +137,7 @@ public final class ServicesPage extends Page {
     buttons.show(
         context.usesLocalCluster() ? status : null,
         !context.usesLocalCluster() && !(state instanceof ConnectionState.Connected));
+    computers.show(status);
     boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
     if (nowhere && state instanceof ConnectionState.NoCluster none) {
@@ -132,8 +145,13 @@ public final class ServicesPage extends Page {
       arrange(
           body,
           home.isJoined()
-              ? List.of(stopped.node(home), otherClusters)
-              : List.of(stopped.node(home), mode.node(home.isEmbedded()), otherClusters));
+              ? List.of(stopped.node(home), computers, otherClusters)
+              : List.of(
+                  stopped.node(home),
+                  computers,
+                  mode.node(home.isEmbedded()),
+                  storage,
+                  otherClusters));
       if (focused) {
         focus();
       }
@@ -159,9 +177,12 @@ public final class ServicesPage extends Page {
     diagramCard.note().setText(note(snapshot.cluster()));
     boolean embedded = isEmbedded();
     diagramCard.setTitle(texts.get(embedded ? "services.embedded" : "services.picture"));
-    List<Node> cards = new ArrayList<>(List.of(diagramCard, faultsCard));
+    List<Node> cards = new ArrayList<>(List.of(computers, events, diagramCard, faultsCard));
     if (!embedded) {
       cards.addAll(details.isSelected() ? List.of(details, kafka, chunks) : List.of(details));
+    }
+    if (context.usesLocalCluster()) {
+      cards.add(storage);
     }
     if (context.usesLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
       cards.add(mode.node(embedded));
@@ -239,12 +260,35 @@ public final class ServicesPage extends Page {
         : Optional.of(texts.get(key) + " " + texts.get("services.delay", feed.delayMillis()));
   }
 
+  /** Two boxes of the embedded mode have titles instead of names. */
+  private String idOf(String box) {
+    return Map.of(
+            ServiceNames.title(texts, "storage"), "storage", texts.get("health.worker"), "worker-1")
+        .getOrDefault(box, box);
+  }
+
+  private void showLoad(String name, boolean ofComputer) {
+    if (load == null) {
+      load = new LoadDialog(context, node().getScene().getWindow());
+    }
+    load.show(name, ofComputer);
+  }
+
   private void poll() {
     loadLocalStatus();
+    computers.poll();
+    events.poll();
+    if (load != null) {
+      load.poll();
+    }
+    if (context.usesLocalCluster()
+        && (polls % POLLS_PER_STORAGE_CHECK == 0 || storage.isOutdated())) {
+      storage.poll();
+    }
     if (body.getChildren().contains(chunks)) {
       chunks.refresh();
     }
-    if (links.isEmpty() || polls++ % POLLS_PER_MONITORING_CHECK == 0) {
+    if (polls++ % POLLS_PER_MONITORING_CHECK == 0 || links.isEmpty()) {
       loadMonitoringFacts();
     }
   }
@@ -291,7 +335,7 @@ public final class ServicesPage extends Page {
             .onFailure(failure -> status = null));
   }
 
-  /** The diagram has no controls. Without a cluster, there is no log either. */
+  /** Without a cluster, there is no log either. */
   @Override
   public void focus() {
     if (logs.isDisabled()) {
@@ -299,6 +343,12 @@ public final class ServicesPage extends Page {
     } else {
       logs.requestFocus();
     }
+  }
+
+  @Override
+  public void onOpened() {
+    logs.setSelected(false);
+    refresh();
   }
 
   @Override

@@ -30,8 +30,13 @@ public final class StoppedCard {
 
   /** The card for a home that has this topology. */
   public TitledCard node(Topology home) {
-    card.setTitle(texts.get(home.isCluster() ? "welcome.clusterStopped" : "welcome.stopped"));
-    text.setText(texts.get(home.isCluster() ? "welcome.clusterText" : "welcome.text"));
+    if (home.isJoined()) {
+      card.setTitle(texts.get("welcome.paused"));
+      text.setText(texts.get("welcome.pausedText"));
+    } else {
+      card.setTitle(texts.get(home.isCluster() ? "welcome.clusterStopped" : "welcome.stopped"));
+      text.setText(texts.get(home.isCluster() ? "welcome.clusterText" : "welcome.text"));
+    }
     return card;
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartFrame;
 import io.trainyard.desktop.chart.ChartLine;
 import io.trainyard.desktop.chart.LiveChart;
+import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.RunFeedFactory;
@@ -316,6 +317,11 @@ class RunPageTest {
 
   /** Records opened pages and notifications. */
   private final class Window implements Navigation, UserNotifications {
+    @Override
+    public void changeLocal(LocalChange change) {
+      throw new AssertionError("the page of a run changes nothing on this computer");
+    }
+
     @Override
     public void addData(List<Path> files) {
       throw new UnsupportedOperationException();

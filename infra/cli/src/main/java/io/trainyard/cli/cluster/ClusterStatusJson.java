@@ -1,6 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -18,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param cluster null if the cluster is not running
  * @param health as the master reports it; omitted if the master does not answer
  * @param computers on which workers run; omitted like the health
+ * @param events the alerts and events; omitted like the health
  */
 record ClusterStatusJson(
     @Nullable Cluster cluster,
     List<ServiceView> services,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Health health,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ComputersView.Entry> computers) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ComputersView.Entry> computers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ClusterEvent> events) {
   private static final int COMPOSE_COPIES = 2;
 
   ClusterStatusJson {
@@ -31,7 +34,7 @@ record ClusterStatusJson(
   }
 
   private ClusterStatusJson(@Nullable Cluster cluster, List<ServiceView> services) {
-    this(cluster, services, null, null);
+    this(cluster, services, null, null, null);
   }
 
   static ClusterStatusJson of(Optional<LocalClusterStatus> status, Map<String, String> runs) {
@@ -54,12 +57,17 @@ record ClusterStatusJson(
   }
 
   ClusterStatusJson withHealth(Optional<Health> health) {
-    return new ClusterStatusJson(cluster, services, health.orElse(null), computers);
+    return new ClusterStatusJson(cluster, services, health.orElse(null), computers, events);
   }
 
-  ClusterStatusJson withComputers(Optional<ComputersView> view) {
+  ClusterStatusJson withComputers(
+      Optional<ComputersView> view, Optional<List<ClusterEvent>> happened) {
     return new ClusterStatusJson(
-        cluster, services, health, view.map(ComputersView::computers).orElse(null));
+        cluster,
+        services,
+        health,
+        view.map(ComputersView::computers).orElse(null),
+        happened.orElse(null));
   }
 
   /**

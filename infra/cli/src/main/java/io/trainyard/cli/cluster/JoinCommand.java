@@ -4,9 +4,7 @@ import io.trainyard.cli.Console;
 import io.trainyard.cli.UsageException;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
-import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -15,14 +13,13 @@ import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.sharing.ComputerName;
 import io.trainyard.localcluster.sharing.GatewayAddress;
 import io.trainyard.localcluster.sharing.GatewayClient;
+import io.trainyard.localcluster.sharing.Guest;
+import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.JoinToken;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.sharing.JoinedHome;
-import io.trainyard.localcluster.sharing.Membership;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -75,29 +72,12 @@ public final class JoinCommand implements Callable<Integer> {
       throw new UsageException(
           "The token is missing; copy the whole line that `trainyard up --share` printed.");
     }
-    refuseIfInUse(own);
-    joined.checkSpace();
-    JoinToken parsed = JoinToken.parse(typedToken());
-    Membership membership =
-        gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
-    new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
-    joined.create(
-        new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
+    String given =
+        new Guest(own).join(new Invitation(gateway, JoinToken.parse(typedToken())), name());
+    if (!given.equals(name())) {
+      console.print("The name " + name() + " is taken, so this computer is " + given + ".");
+    }
     return start(topology, ports, limit);
-  }
-
-  /** An idle embedded mode is no obstacle: merely opening the window starts it. */
-  private static void refuseIfInUse(TrainyardHome own) throws IOException {
-    Optional<LocalClusterStatus> running = new SupervisorClient(own).status();
-    if (running.isPresent() && !running.get().isEmbedded()) {
-      throw new LocalClusterException(
-          "A local cluster is running; stop it with `trainyard down` before you join another one.");
-    }
-    if (running.isPresent()
-        && Files.exists(LocalClusterFolder.of(own, Topology.embedded()).demandFile())) {
-      throw new LocalClusterException(
-          "The embedded mode is at work; wait, or stop it with `trainyard down` before you join.");
-    }
   }
 
   /** Updates the address of the cluster that this computer has already joined. */

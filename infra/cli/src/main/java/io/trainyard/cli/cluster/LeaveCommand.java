@@ -1,13 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.Console;
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.control.LocalClusterShutdown;
-import io.trainyard.localcluster.control.SupervisorClient;
-import io.trainyard.localcluster.data.LocalClusterFolder;
-import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.sharing.Guest;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -25,36 +19,24 @@ public final class LeaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    TrainyardHome joined = console.home();
-    LocalClusterFolder folder =
-        new LocalClusterFolder(joined.localClusterFolder(Topology.joined(0).name()));
-    if (!folder.isJoined()) {
+    Guest guest = new Guest(console.ownHome());
+    JoinedCluster cluster = guest.cluster().orElse(null);
+    if (cluster == null) {
       console.print("This computer has not joined the cluster of another one.");
       return ExitCode.SOFTWARE;
     }
-    JoinedCluster cluster = JoinedCluster.read(folder.joinedClusterFile());
-    LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(joined));
-    if (end.isNeeded()) {
-      console.print("Stopping the workers of this computer ...");
-      end.shutDown();
-    }
-    reportTo(cluster);
-    PatientFiles.deleteTree(joined.folder());
-    console.print("This computer has left the cluster at " + cluster.address() + ".");
-    return ExitCode.OK;
-  }
-
-  private void reportTo(JoinedCluster cluster) {
-    try {
-      cluster.gateway().leave(cluster.membership().secret());
-    } catch (IOException e) {
+    Guest.Farewell farewell =
+        guest.leave(cluster, () -> console.print("Stopping the workers of this computer ..."));
+    if (farewell == Guest.Farewell.UNREACHABLE) {
       console.print(
           cluster.address()
               + " does not answer, so the name "
               + cluster.membership().computer()
               + " stays taken there.");
-    } catch (LocalClusterException e) {
+    } else if (farewell == Guest.Farewell.UNKNOWN_THERE) {
       console.print("The cluster no longer knows this computer.");
     }
+    console.print("This computer has left the cluster at " + cluster.address() + ".");
+    return ExitCode.OK;
   }
 }

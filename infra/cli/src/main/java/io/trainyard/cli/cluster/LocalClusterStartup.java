@@ -7,6 +7,7 @@ import io.trainyard.localcluster.control.StartFailedException;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** Starts the embedded mode or the local cluster, and prints the progress. For one thread. */
 public record LocalClusterStartup(Console console) {
@@ -37,6 +38,13 @@ public record LocalClusterStartup(Console console) {
     } finally {
       printer.clear();
       Runtime.getRuntime().removeShutdownHook(hook);
+    }
+  }
+
+  /** Does nothing if nothing ran before. */
+  void restart(Optional<SupervisorOptions> before) throws IOException, InterruptedException {
+    if (before.isPresent()) {
+      var unused = awaitReady(before.get());
     }
   }
 }

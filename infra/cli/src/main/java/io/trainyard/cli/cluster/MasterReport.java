@@ -3,17 +3,23 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.EventText;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param runNames the names of the runs on workers, by id
  */
-record MasterReport(ClusterView cluster, Map<String, String> runNames) {
+record MasterReport(ClusterView cluster, Map<String, String> runNames, List<ClusterEvent> events) {
+  private static final int SHOWN_EVENTS = 5;
   private static final Logger LOG = LoggerFactory.getLogger(MasterReport.class);
 
   /** Empty if the master does not answer. */
@@ -36,11 +43,36 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames) {
       ClientConfig config = ClientConfig.of(List.of(master), home.token().secret());
       TrainyardClient client = TrainyardClient.ofOwnCluster(config, home.tokenFile());
       return Optional.of(
-          new MasterReport(client.cluster().view(), RunLookup.namesOnWorkers(client)));
+          new MasterReport(
+              client.cluster().view(), RunLookup.namesOnWorkers(client), events(client)));
     } catch (TrainyardException e) {
       LOG.atDebug().setCause(e).log("the master does not describe its cluster");
       return Optional.empty();
     }
+  }
+
+  /** The master of a joined cluster can be of a version without them. */
+  private static List<ClusterEvent> events(TrainyardClient client) {
+    try {
+      return client.cluster().events().events();
+    } catch (TrainyardException e) {
+      LOG.atDebug().setCause(e).log("the master lists no events");
+      return List.of();
+    }
+  }
+
+  /** All alerts, and the latest events of the last day. */
+  List<String> eventLines(Clock clock) {
+    EventText text = new EventText(Sentences.PLAIN, clock.getZone());
+    Instant yesterday = clock.instant().minus(Duration.ofDays(1));
+    return Stream.concat(
+            events.stream().filter(ClusterEvent::isAlert).map(alert -> "Alert: " + text.of(alert)),
+            events.stream()
+                .filter(event -> !event.isAlert() && event.since().isAfter(yesterday))
+                .limit(SHOWN_EVENTS)
+                .map(event -> "Event: " + text.of(event)))
+        .map(Words::safe)
+        .toList();
   }
 
   /** The state of a process of the local cluster, as the control center shows it. */

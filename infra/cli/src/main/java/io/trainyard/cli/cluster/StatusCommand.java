@@ -17,6 +17,7 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,11 +60,14 @@ public final class StatusCommand extends ProcessCommand {
     if (json) {
       console.print(
           Json.text(
-              ClusterStatusJson.of(status, runs).withHealth(health).withComputers(computers)));
+              ClusterStatusJson.of(status, runs)
+                  .withHealth(health)
+                  .withComputers(computers, report.map(MasterReport::events))));
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
       computers.ifPresent(view -> view.lines().forEach(console::print));
       report.get().problems().forEach(console::print);
+      report.get().eventLines(Clock.systemDefaultZone()).forEach(console::print);
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));

@@ -15,6 +15,7 @@ import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.sharing.Inviter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -93,12 +94,21 @@ public final class UpCommand extends ProcessCommand {
     new LocalClusterStatusPrinter(console).print(ready, found);
     OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
     if (share) {
-      new JoinCommandPrinter(console, supervisor).print();
+      print(new Inviter(home).invite());
     }
     if (!found && !detach) {
       new RunningClusterPrinter(console, supervisor).printUntilClusterEnds(ready);
     }
     return 0;
+  }
+
+  private void print(Inviter.Offer offer) {
+    console.print("To add the workers of another computer, type there within 24 hours:");
+    console.print("  " + offer.invitation().text());
+    if (!offer.otherAddresses().isEmpty()) {
+      console.print(
+          "Other addresses of this computer: " + String.join(", ", offer.otherAddresses()) + ".");
+    }
   }
 
   private void rejectLocalClusterOptions() {

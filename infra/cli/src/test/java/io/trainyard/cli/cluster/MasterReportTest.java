@@ -63,7 +63,8 @@ class MasterReportTest {
     List<WorkerView> workers = List.of(helper("worker-1", "LOST"), helper("worker-2", "UP"));
     return new MasterReport(
         new ClusterView(kafka.name(), "1", health, workers, List.of(), 0, 1),
-        Map.of("3f2a", "mnist-cnn-3"));
+        Map.of("3f2a", "mnist-cnn-3"),
+        List.of());
   }
 
   private static WorkerView helper(String id, String state) {

@@ -9,6 +9,7 @@ import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -63,6 +64,9 @@ public record SupervisorLauncher(SupervisorOptions options) {
     command.addAll(options.arguments());
     ProcessBuilder builder = new ProcessBuilder(command);
     defaults.forEach(builder.environment()::putIfAbsent);
+    ThreadLimit.savedIn(options.home())
+        .ifPresent(
+            limit -> builder.environment().putIfAbsent(ThreadLimit.VARIABLE, "" + limit.threads()));
     builder.environment().putAll(options.environment());
     Process supervisor =
         builder

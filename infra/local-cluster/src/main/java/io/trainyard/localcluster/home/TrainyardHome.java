@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.home;
 
+import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
@@ -89,6 +90,16 @@ public record TrainyardHome(Path folder) {
   /** The address of the running supervisor. The file may be left from a crash. */
   public Path supervisorFile() {
     return folder.resolve("supervisor.json");
+  }
+
+  /** What the supervisor tells the master. The file exists only while they run. */
+  public Path serviceReport() {
+    return folder.resolve(ServiceReport.FILE);
+  }
+
+  /** Has the number of threads, if the user has chosen one in the window. */
+  public Path threadLimitFile() {
+    return folder.resolve("thread-limit");
   }
 
   public Path supervisorLog() {

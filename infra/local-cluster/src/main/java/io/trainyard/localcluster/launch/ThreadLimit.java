@@ -1,7 +1,13 @@
 package io.trainyard.localcluster.launch;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** The most threads that compute at a time on this computer. */
 public record ThreadLimit(int threads) {
@@ -15,6 +21,20 @@ public record ThreadLimit(int threads) {
       throw new LocalClusterException(
           "A computer can have 1 to " + MOST + " threads, not " + threads + ".");
     }
+  }
+
+  /** The limit that the user has saved for this home. */
+  public static Optional<ThreadLimit> savedIn(TrainyardHome home) throws IOException {
+    Path file = home.threadLimitFile();
+    String text = Files.exists(file) ? Files.readString(file).strip() : "";
+    return text.matches("[1-9]\\d{0,2}")
+        ? Optional.of(new ThreadLimit(Integer.parseInt(text)))
+        : Optional.empty();
+  }
+
+  /** For all later starts that name no other. */
+  public void saveIn(TrainyardHome home) throws IOException {
+    PrivateFile.write(home.threadLimitFile(), threads + "\n");
   }
 
   /** The limit of nodes that inherit this environment. */

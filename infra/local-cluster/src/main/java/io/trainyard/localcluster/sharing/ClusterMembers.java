@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The invitations to a cluster and the computers that have joined it, in a file that exists while
@@ -18,6 +20,8 @@ import java.util.Optional;
  */
 final class ClusterMembers {
   static final Duration INVITATION_VALID = Duration.ofHours(24);
+
+  static final String WRONG_TOKEN = "The token is wrong";
 
   private final Path file;
   private final Clock clock;
@@ -55,17 +59,14 @@ final class ClusterMembers {
   /**
    * Uses up an invitation.
    *
+   * @param wanted gets a number if another computer has this name
+   * @param host the name of the sharing computer
    * @return the secret of the computer
-   * @throws GatewayRefusal if there is no such invitation, or the name is taken
+   * @throws GatewayRefusal if there is no such invitation
    */
-  synchronized String join(String invitation, String name) throws IOException {
+  synchronized String join(String invitation, String wanted, String host) throws IOException {
     Invitation found = valid(invitation);
-    if (content.computers().stream().anyMatch(computer -> computer.name().equals(name))) {
-      throw new GatewayRefusal(
-          "A computer named "
-              + name
-              + " has already joined this cluster; choose another name with --name.");
-    }
+    String name = freeName(wanted, host);
     String secret = Secrets.random();
     List<Invitation> invitations = new ArrayList<>(content.invitations());
     invitations.remove(found);
@@ -73,6 +74,19 @@ final class ClusterMembers {
     computers.add(new Computer(name, Secrets.hash(secret), clock.instant()));
     save(new Content(invitations, computers));
     return secret;
+  }
+
+  private String freeName(String wanted, String host) {
+    return Stream.concat(
+            Stream.of(wanted),
+            IntStream.rangeClosed(2, content.computers().size() + 2)
+                .mapToObj(number -> ComputerName.numbered(wanted, number)))
+        .filter(
+            name ->
+                !name.equals(host)
+                    && content.computers().stream().noneMatch(one -> one.name().equals(name)))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Throws a {@link GatewayRefusal} if there is no such invitation. */
@@ -88,7 +102,8 @@ final class ClusterMembers {
         .orElseThrow(
             () ->
                 new GatewayRefusal(
-                    "The token is wrong, used or more than 24 hours old; type `trainyard up"
+                    WRONG_TOKEN
+                        + ", used or more than 24 hours old; type `trainyard up"
                         + " --share` on the other computer to get a new one."));
   }
 

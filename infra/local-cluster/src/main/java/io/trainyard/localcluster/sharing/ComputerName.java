@@ -35,6 +35,11 @@ public final class ComputerName {
     return name.isEmpty() ? UNKNOWN : name;
   }
 
+  static String numbered(String name, int number) {
+    String ending = "-" + number;
+    return name.substring(0, Math.min(name.length(), LONGEST - ending.length())) + ending;
+  }
+
   static boolean isValid(String name) {
     return name.matches("[a-z0-9]([a-z0-9-]{0," + (LONGEST - 2) + "}[a-z0-9])?");
   }

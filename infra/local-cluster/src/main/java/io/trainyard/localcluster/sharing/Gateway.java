@@ -185,18 +185,16 @@ final class Gateway implements AutoCloseable {
           "The name of a computer has up to 40 small letters, digits and dashes; choose one with"
               + " --name.");
     }
-    if (name.equals(ComputerName.ofThisComputer(System.getenv()))) {
-      throw new GatewayRefusal(
-          "The sharing computer is named " + name + ", too; choose another name with --name.");
-    }
     if (NetworkInterface.getByInetAddress(socket.getInetAddress()) != null) {
       throw new GatewayRefusal(
           "This computer shares the cluster itself; add workers with `trainyard worker add`.");
     }
-    String secret = members.join(request.secret(), name);
-    LOG.atInfo().addKeyValue("computer", name).log("a computer has joined");
+    String secret =
+        members.join(request.secret(), name, ComputerName.ofThisComputer(System.getenv()));
+    String given = members.computer(secret).orElseThrow();
+    LOG.atInfo().addKeyValue("computer", given).log("a computer has joined");
     return new Membership(
-        name,
+        given,
         secret,
         config.clusterId(),
         config.servicePassword(),

@@ -56,19 +56,22 @@ public record GatewayAddress(String host, int port) {
       throw new LocalClusterException(
           "There is no computer named " + host + " in this network.", e);
     } catch (SSLException e) {
-      throw new LocalClusterException(
+      throw new JoinException(
+          JoinException.Obstacle.OTHER_COMPUTER,
           "The computer at "
               + text()
               + " is not the one that made the token; check the address, or get a new token.",
           e);
     } catch (ConnectException e) {
-      throw new LocalClusterException(
+      throw new JoinException(
+          JoinException.Obstacle.NOT_SHARED,
           "Nothing answers at "
               + text()
               + "; check the address, and that the cluster is running and shared there.",
           e);
     } catch (SocketTimeoutException | NoRouteToHostException e) {
-      throw new LocalClusterException(
+      throw new JoinException(
+          JoinException.Obstacle.UNREACHABLE,
           text()
               + " cannot be reached; check the address and the network. If the other computer has a"
               + " firewall, allow connections to port "

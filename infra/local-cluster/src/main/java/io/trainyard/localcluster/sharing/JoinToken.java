@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.localcluster.LocalClusterException;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +16,8 @@ public record JoinToken(String secret, String fingerprint) {
   public static JoinToken parse(String text) {
     String token = text.replaceAll("\\s", "");
     if (!TEXT.matcher(token).matches()) {
-      throw new LocalClusterException(
+      throw new JoinException(
+          JoinException.Obstacle.INCOMPLETE,
           "The token is not complete; copy the whole line that `trainyard up --share` printed.");
     }
     return new JoinToken(token.substring(0, PART), token.substring(PART));

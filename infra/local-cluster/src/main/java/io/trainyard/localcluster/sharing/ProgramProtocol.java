@@ -18,6 +18,8 @@ record ProgramProtocol(String version, int newest, int oldestCluster) {
    */
   static final ProgramProtocol UNSTATED = new ProgramProtocol("0.3.0 or earlier", 3, 2);
 
+  static final String OTHER_VERSION = "This computer has Trainyard ";
+
   /** Sharing came with protocol 2. */
   static final ProgramProtocol OWN =
       new ProgramProtocol(
@@ -38,7 +40,8 @@ record ProgramProtocol(String version, int newest, int oldestCluster) {
 
   private GatewayRefusal refusal(ProgramProtocol computer, String older) {
     return new GatewayRefusal(
-        "This computer has Trainyard %s, which cannot work with the cluster's %s; upgrade %s."
-            .formatted(computer.version, version, older));
+        OTHER_VERSION
+            + "%s, which cannot work with the cluster's %s; upgrade %s."
+                .formatted(computer.version, version, older));
   }
 }

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class ClusterMembersTest {
     String invitation = cluster.invite();
     Files.delete(folder.resolve("shared.json"));
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", "host"))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("no longer shared");
     assertThat(folder.resolve("shared.json")).doesNotExist();
@@ -43,10 +45,11 @@ class ClusterMembersTest {
   void anInvitationAdmitsOneComputer() throws IOException {
     String invitation = cluster.invite();
 
-    String secret = cluster.join(invitation, "laptop");
+    String secret = cluster.join(invitation, "laptop", "host");
 
     assertThat(cluster.computer(secret)).contains("laptop");
-    assertThatThrownBy(() -> cluster.join(invitation, "other")).isInstanceOf(GatewayRefusal.class);
+    assertThatThrownBy(() -> cluster.join(invitation, "other", "host"))
+        .isInstanceOf(GatewayRefusal.class);
   }
 
   @Test
@@ -54,42 +57,47 @@ class ClusterMembersTest {
     String invitation = cluster.invite();
     clock.now = clock.now.plus(ClusterMembers.INVITATION_VALID);
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", "host"))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("24 hours");
   }
 
   @Test
-  void aTakenNameDoesNotUseUpTheInvitation() throws IOException {
-    var unused = cluster.join(cluster.invite(), "laptop");
-    String invitation = cluster.invite();
+  void aTakenNameGetsANumber() throws IOException {
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
-        .isInstanceOf(GatewayRefusal.class)
-        .hasMessageContaining("--name");
-    assertThat(cluster.computer(cluster.join(invitation, "laptop-2"))).contains("laptop-2");
+    List<String> names = new ArrayList<>();
+    String longest = "a".repeat(40);
+
+    for (String wanted : List.of("laptop", "laptop", "laptop", "host", longest, longest)) {
+      names.add(cluster.computer(cluster.join(cluster.invite(), wanted, "host")).orElseThrow());
+    }
+
+    assertThat(names)
+        .containsExactly(
+            "laptop", "laptop-2", "laptop-3", "host-2", longest, "a".repeat(38) + "-2");
   }
 
   @Test
   void remembersComputersAndInvitationsButNoSecrets() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
     String invitation = cluster.invite();
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
     assertThat(again.computer(secret)).contains("laptop");
-    assertThat(again.computer(again.join(invitation, "second"))).contains("second");
+    assertThat(again.computer(again.join(invitation, "second", "host"))).contains("second");
     assertThat(Files.readString(folder.resolve("shared.json"))).doesNotContain(secret, invitation);
   }
 
   @Test
   void forgetsAComputerThatLeaves() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
 
     cluster.remove("laptop");
 
     assertThat(cluster.computer(secret)).isEmpty();
-    assertThat(cluster.computer(cluster.join(cluster.invite(), "laptop"))).contains("laptop");
+    assertThat(cluster.computer(cluster.join(cluster.invite(), "laptop", "host")))
+        .contains("laptop");
   }
 
   private static final class SettableClock extends Clock {

@@ -119,7 +119,7 @@ class GatewayTest {
 
   @Test
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
     try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var unused =
           threads.submit(
@@ -139,7 +139,7 @@ class GatewayTest {
 
   @Test
   void forwardsAllBytesOfAMemberThroughTheTunnel() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
     Path joined = folder.resolve("joined.json");
     new JoinedCluster(
             "127.0.0.1",
@@ -184,7 +184,7 @@ class GatewayTest {
 
   @Test
   void offersTheServicesOfTheClusterOnly() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + other.getLocalPort();
@@ -199,7 +199,7 @@ class GatewayTest {
 
   @Test
   void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
     Map<String, String> request =
         Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
 
@@ -226,7 +226,8 @@ class GatewayTest {
   }
 
   private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
-    String secret = cluster.join(cluster.invite(), "v" + protocol.version().replace('.', '-'));
+    String secret =
+        cluster.join(cluster.invite(), "v" + protocol.version().replace('.', '-'), "host");
     return ask(new GatewayRequest(GatewayRequest.Action.CONNECT, secret, "", "redis", protocol))
         .problem();
   }
@@ -260,7 +261,7 @@ class GatewayTest {
 
   @Test
   void closesTheConnectionsOfASilentComputer() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop");
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
     try (Socket socket = client().connect(secret, "redis")) {
       socket.getOutputStream().write("x".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('x');

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *     before the first
  * @param threads the most that compute at a time, for all its workers together; null from workers
  *     of earlier versions
+ * @param load null from those, too, and in the first seconds of a worker
+ * @param work of this worker since its heartbeat before; null from earlier versions
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Computer(
@@ -17,7 +19,43 @@ public record Computer(
     int cores,
     long memoryBytes,
     @Nullable Double roundTripMillis,
-    @Nullable Integer threads) {
+    @Nullable Integer threads,
+    @Nullable Load load,
+    @Nullable Work work) {
+  /**
+   * What the computer and one node on it use. Shares are from 0 to 1.
+   *
+   * @param processor share of all cores
+   * @param usedMemoryBytes null if the system does not tell them from its caches
+   * @param nodeHeap share of the node's largest heap
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Load(
+      double processor,
+      @Nullable Long usedMemoryBytes,
+      long freeDiskBytes,
+      double nodeProcessor,
+      long nodeMemoryBytes,
+      double nodeHeap) {}
+
+  /**
+   * How a worker has spent some seconds. What the two shares leave, it has waited.
+   *
+   * @param linkMegabits per second, as its latest large message went to Redis or came from there
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Work(
+      double seconds, double computing, double exchanging, @Nullable Double linkMegabits) {}
+
+  /** A computer without its load. */
+  public Computer(
+      String name,
+      int cores,
+      long memoryBytes,
+      @Nullable Double roundTripMillis,
+      @Nullable Integer threads) {
+    this(name, cores, memoryBytes, roundTripMillis, threads, null, null);
+  }
 
   /** A computer whose worker does not name its threads. */
   public Computer(String name, int cores, long memoryBytes, @Nullable Double roundTripMillis) {

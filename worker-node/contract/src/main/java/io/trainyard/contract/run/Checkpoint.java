@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     else null
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
+ * @param totalIterations planned when it was saved; null from 0.4.0 and older
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Checkpoint(
@@ -23,7 +24,30 @@ public record Checkpoint(
     int epoch,
     long iteration,
     @Nullable Double validationAccuracy,
-    @Nullable Double validationError) {
+    @Nullable Double validationError,
+    @Nullable Long totalIterations) {
+  /** A checkpoint that does not tell how far its run is. */
+  public Checkpoint(
+      String blobId,
+      long bytes,
+      int epoch,
+      long iteration,
+      @Nullable Double validationAccuracy,
+      @Nullable Double validationError) {
+    this(blobId, bytes, epoch, iteration, validationAccuracy, validationError, null);
+  }
+
+  /** The same checkpoint of a run with so many iterations; 0 if they are unknown. */
+  public Checkpoint outOf(long total) {
+    return new Checkpoint(
+        blobId,
+        bytes,
+        epoch,
+        iteration,
+        validationAccuracy,
+        validationError,
+        total > 0 ? total : null);
+  }
 
   /** A checkpoint of a run with classes. */
   public Checkpoint(

@@ -107,8 +107,7 @@ class SteeringTest {
             TrainingPhase.TRAIN,
             TrainingPhase.TRAIN,
             TrainingPhase.VALIDATE,
-            TrainingPhase.TEST,
-            TrainingPhase.VALIDATE);
+            TrainingPhase.TEST);
   }
 
   @Test
@@ -145,8 +144,8 @@ class SteeringTest {
 
     train(1, gate);
 
-    // Before the second to fourth iteration, the validation, the test and the held-out answers.
-    assertThat(seen).containsExactly("0/1", "0/2", "0/3", "0/4", "1/4", "1/4");
+    // Before the second to fourth iteration, the validation and the test.
+    assertThat(seen).containsExactly("0/1", "0/2", "0/3", "0/4", "1/4");
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.trainyard.node.http.route.HealthRoutes;
 import io.trainyard.node.http.route.ItemRoutes;
 import io.trainyard.node.http.route.MetricsRoutes;
 import io.trainyard.node.http.route.ModelRoutes;
+import io.trainyard.node.http.route.MonitoringRoutes;
 import io.trainyard.node.http.route.ReportRoute;
 import io.trainyard.node.http.route.RunControlRoutes;
 import io.trainyard.node.http.route.RunMetricsRoute;
@@ -159,6 +160,8 @@ record NodeRouter(
     config.kafka().configFile().ifPresent(file -> kafkaClient.putAll(file.values()));
     kafkaClient.put("bootstrap.servers", String.join(",", kafka));
     new ClusterRoutes(master, kafka, new KafkaClientSettings(kafkaClient))
+        .addTo(handlers, executors);
+    new MonitoringRoutes(master.monitoring(), master.storage(), master.runs())
         .addTo(handlers, executors);
     UploadTempFolder uploads = UploadTempFolder.forUploads(config.dataDir());
     deleteLeftovers(uploads, config);

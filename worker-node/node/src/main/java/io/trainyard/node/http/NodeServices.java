@@ -10,10 +10,12 @@ import io.trainyard.node.service.EventStreams;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
 import io.trainyard.node.service.Models;
+import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Recovery;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Searches;
+import io.trainyard.node.service.Storage;
 import io.trainyard.node.service.Tokens;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.node.service.Workers;
@@ -44,7 +46,9 @@ public sealed interface NodeServices {
       Audits audits,
       Recovery recovery,
       ClusterImportExport transfers,
-      Tokens tokens)
+      Tokens tokens,
+      Monitoring monitoring,
+      Storage storage)
       implements NodeServices {}
 
   /** The services of a worker. It forwards all other requests to a master. */

@@ -32,7 +32,7 @@ public final class ProcessMetrics implements AutoCloseable {
     new DiskSpaceMetrics(existing(dataDir).toFile()).bindTo(registry);
   }
 
-  private static Path existing(Path folder) {
+  static Path existing(Path folder) {
     Path parent = folder.getParent();
     return Files.exists(folder) || parent == null ? folder : existing(parent);
   }

@@ -21,7 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Copies the files of encoders from the cluster into a folder, which the nodes of one computer
- * share. Each file is named by its hash. Blocking; thread-safe.
+ * share. Each file is named by its hash. The embedded mode has them as files already. Blocking;
+ * thread-safe.
  */
 public final class LocalWeights implements WeightsSource {
   /** A file lock keeps out other processes, but not other threads. */
@@ -49,11 +50,13 @@ public final class LocalWeights implements WeightsSource {
     Path copy = folder.resolve(file.sha256());
     synchronized (MONITORS.computeIfAbsent(file.sha256(), hash -> new Object())) {
       try {
-        if (!isIntact(file, copy)) {
+        Path intact = store.inPlace(file).orElse(copy);
+        if (!isIntact(file, intact)) {
           copyOnce(file, copy);
+          intact = copy;
         }
-        verified.put(copy, Files.getLastModifiedTime(copy));
-        return copy;
+        verified.put(intact, Files.getLastModifiedTime(intact));
+        return intact;
       } catch (IOException e) {
         throw new TrainyardException(
             ErrorCode.INSUFFICIENT_STORAGE,

@@ -8,14 +8,16 @@ import io.trainyard.store.blob.BlobStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps each file of an encoder as a blob, whose id is the pinned hash. */
 public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
-  /** Weights stay for good: a cluster without a network could not get them again. */
+  /** Weights stay until a user frees them: a cluster without a network could not get them again. */
   public static Set<String> referenced() {
     return Stream.of(Encoder.values())
         .flatMap(encoder -> encoder.files().stream())
@@ -26,6 +28,11 @@ public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
   @Override
   public boolean has(WeightsFile file) {
     return blobs.find(file.sha256()).filter(blob -> !blob.isDamaged()).isPresent();
+  }
+
+  @Override
+  public Optional<Path> inPlace(WeightsFile file) {
+    return blobs.fileOf(file.sha256());
   }
 
   @Override

@@ -204,6 +204,9 @@ final class WeightsFetch {
             file.getKey(),
             file.getValue(),
             bytes -> update(new Status.Working(EncoderView.State.STORING, before + bytes, null)));
+        if (store.inPlace(file.getKey()).isPresent()) {
+          finder.deleteDownload(file.getKey());
+        }
       } catch (IOException e) {
         throw WeightsFinder.unreadable(e);
       }

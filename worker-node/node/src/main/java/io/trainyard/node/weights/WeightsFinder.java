@@ -101,6 +101,10 @@ public record WeightsFinder(
     return Download.partOf(cache.resolve(file.sha256()));
   }
 
+  void deleteDownload(WeightsFile file) throws IOException {
+    PatientFiles.delete(cache.resolve(file.sha256()));
+  }
+
   void deletePart(WeightsFile file) throws IOException {
     PatientFiles.delete(partOf(file));
   }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
@@ -14,6 +15,11 @@ import java.util.function.LongConsumer;
 public interface WeightsStore {
   /** False also if the stored file is damaged beyond repair. */
   boolean has(WeightsFile file);
+
+  /** Where it is stored as a file of this computer, so that the nodes need no copy. Unchecked. */
+  default Optional<Path> inPlace(WeightsFile file) {
+    return Optional.empty();
+  }
 
   /** Writes a file and verifies it; returns false, with nothing written, if it is not stored. */
   boolean copyTo(WeightsFile file, OutputStream out) throws IOException;

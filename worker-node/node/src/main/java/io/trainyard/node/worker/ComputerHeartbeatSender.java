@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +20,14 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
   private final HeartbeatSender sender;
   private final String name;
   private final long memory;
+  private final LoadMeter load;
+  private final TrainingBackend backend;
   private volatile @Nullable Double roundTripMillis;
 
-  ComputerHeartbeatSender(HeartbeatSender sender, String name) {
+  ComputerHeartbeatSender(
+      HeartbeatSender sender, String name, LoadMeter load, TrainingBackend backend) {
+    this.load = load;
+    this.backend = backend;
     this.sender = sender;
     this.name = name;
     this.memory =
@@ -36,7 +42,9 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
             Runtime.getRuntime().availableProcessors(),
             memory,
             roundTripMillis,
-            ComputeThreads.shared().limit());
+            ComputeThreads.shared().limit(),
+            load.latest(),
+            backend.work());
     long start = System.nanoTime();
     return sender
         .send(heartbeat.on(computer))

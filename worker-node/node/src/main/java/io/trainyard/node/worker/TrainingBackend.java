@@ -1,8 +1,10 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.node.helper.RunToHelp;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Trains attempts. Never blocks. */
 public interface TrainingBackend {
@@ -33,4 +35,9 @@ public interface TrainingBackend {
 
   /** The hardware that it computes on, as text for people. */
   String device();
+
+  /** How it has spent the time since the last call; null if it does not measure that. */
+  default Computer.@Nullable Work work() {
+    return null;
+  }
 }

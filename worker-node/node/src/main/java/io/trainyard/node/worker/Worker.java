@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.RecordSender;
+import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
@@ -45,6 +46,7 @@ public final class Worker implements AutoCloseable {
       String workerId,
       String address,
       Optional<String> computer,
+      LoadMeter load,
       RecordLog log,
       LogJournal journal,
       TrainingBackend backend,
@@ -60,7 +62,8 @@ public final class Worker implements AutoCloseable {
             journal,
             timer,
             computer
-                .<HeartbeatSender>map(name -> new ComputerHeartbeatSender(heartbeats, name))
+                .<HeartbeatSender>map(
+                    name -> new ComputerHeartbeatSender(heartbeats, name, load, backend))
                 .orElse(heartbeats),
             backend,
             clock,

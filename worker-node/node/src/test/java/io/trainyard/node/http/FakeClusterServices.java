@@ -2,17 +2,24 @@ package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.AuditReport;
+import io.trainyard.contract.cluster.ComputerList;
+import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.Leftovers;
+import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.RecoveryReport;
+import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
+import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.node.service.Audits;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
+import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Recovery;
+import io.trainyard.node.service.Storage;
 import io.trainyard.node.service.Workers;
 import java.time.Duration;
 
@@ -77,6 +84,45 @@ final class FakeClusterServices {
     @Override
     public Leftovers prune() {
       return backend.answer("prune", Route.LEFTOVERS_PRUNE, Leftovers.class);
+    }
+  }
+
+  record FakeMonitoring(FakeBackend backend) implements Monitoring {
+    @Override
+    public ComputerList computers() {
+      return backend.answer("computers", Route.COMPUTERS, ComputerList.class);
+    }
+
+    @Override
+    public EventList events() {
+      return backend.answer("events", Route.CLUSTER_EVENTS, EventList.class);
+    }
+
+    @Override
+    public LoadHistory loadOfService(String name) {
+      return backend.answer("loadOfService", Route.CLUSTER_LOAD, LoadHistory.class);
+    }
+
+    @Override
+    public LoadHistory loadOfComputer(String name) {
+      return backend.answer("loadOfComputer", Route.CLUSTER_LOAD, LoadHistory.class);
+    }
+
+    @Override
+    public RunTimeline timeline(String runId) {
+      return backend.answer("timeline", Route.RUN_TIMELINE, RunTimeline.class);
+    }
+  }
+
+  record FakeStorage(FakeBackend backend) implements Storage {
+    @Override
+    public StorageReport report() {
+      return backend.answer("report", Route.STORAGE, StorageReport.class);
+    }
+
+    @Override
+    public StorageReport free() {
+      return backend.answer("free", Route.STORAGE_FREE, StorageReport.class);
     }
   }
 }

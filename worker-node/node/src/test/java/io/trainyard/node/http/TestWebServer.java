@@ -95,7 +95,9 @@ final class TestWebServer implements AutoCloseable {
             new FakeClusterServices.FakeAudits(fakeBackend),
             new FakeClusterServices.FakeRecovery(fakeBackend),
             new FakeTransfers(fakeBackend),
-            tokens);
+            tokens,
+            new FakeClusterServices.FakeMonitoring(fakeBackend),
+            new FakeClusterServices.FakeStorage(fakeBackend));
   }
 
   private static String readHeader(Path home) {

@@ -3,6 +3,7 @@ package io.trainyard.store.blob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -52,6 +53,11 @@ public interface BlobStorage {
 
   /** Deletes the record first: a blob with a record is complete. */
   void remove(String id);
+
+  /** The file with the stored bytes of a blob, if the storage keeps it in one. */
+  default Optional<Path> fileOf(String id) {
+    return Optional.empty();
+  }
 
   /** Gives records to intact bytes without one, if the two are kept in different places. */
   default void restoreRecords() {}

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -213,6 +214,11 @@ public final class BlobStore {
     }
     storage.copyTo(blob, out);
     return true;
+  }
+
+  /** The file of an uncompressed blob, if the store has files. Only for reading, and unchecked. */
+  public Optional<Path> fileOf(String id) {
+    return storage.fileOf(id);
   }
 
   /** Reads an uncompressed blob of any size; empty if there is no such blob. */

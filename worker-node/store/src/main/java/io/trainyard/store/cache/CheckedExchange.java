@@ -15,6 +15,11 @@ public record CheckedExchange(WorkerExchange unchecked) implements WorkerExchang
   private static final Logger LOG = LoggerFactory.getLogger(CheckedExchange.class);
 
   @Override
+  public Optional<LinkMeter> link() {
+    return unchecked.link();
+  }
+
+  @Override
   public void put(String key, byte[] value) {
     unchecked.put(key, withChecksum(value));
   }

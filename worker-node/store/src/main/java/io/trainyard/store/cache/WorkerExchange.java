@@ -13,6 +13,11 @@ public interface WorkerExchange {
     return true;
   }
 
+  /** Empty if no link is involved. */
+  default Optional<LinkMeter> link() {
+    return Optional.empty();
+  }
+
   /** Stores a value in the background; later calls of this worker find it. */
   void put(String key, byte[] value);
 

@@ -177,6 +177,11 @@ final class FileBlobs implements BlobStorage {
   }
 
   @Override
+  public Optional<Path> fileOf(String id) {
+    return findQuickly(id).map(blob -> files.fileOf(id));
+  }
+
+  @Override
   public SqliteBlobRecords records() {
     return records;
   }

@@ -18,6 +18,7 @@ import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.LinkMeter;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private static final Duration SHORTEST_WAIT = Duration.ofMillis(2);
 
   private final RedisSettings settings;
+  private final LinkMeter link = new LinkMeter(System::nanoTime);
   private final AtomicReference<@Nullable StatefulRedisConnection<String, byte[]>> connection =
       new AtomicReference<>();
   private @Nullable ClientResources resources;
@@ -57,29 +59,36 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   }
 
   @Override
+  public Optional<LinkMeter> link() {
+    return Optional.of(link);
+  }
+
+  @Override
   public void put(String key, byte[] value) {
-    send(redis -> redis.set(key, value, SetArgs.Builder.ex(EXPIRY)));
+    send(value.length, redis -> redis.set(key, value, SetArgs.Builder.ex(EXPIRY)));
   }
 
   @Override
   public Optional<byte[]> get(String key) {
-    return Optional.ofNullable(ask(redis -> redis.get(key)));
+    return fetch(redis -> redis.get(key));
   }
 
   @Override
   public void push(String list, byte[] value) {
-    send(redis -> redis.rpush(list, value));
-    send(redis -> redis.expire(list, EXPIRY));
+    send(value.length, redis -> redis.rpush(list, value));
+    send(0, redis -> redis.expire(list, EXPIRY));
   }
 
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
     if (patience.compareTo(SHORTEST_WAIT) < 0) {
-      return Optional.ofNullable(ask(redis -> redis.lpop(list)));
+      return fetch(redis -> redis.lpop(list));
     }
     @Nullable KeyValue<String, byte[]> taken =
         ask(redis -> redis.blpop(patience.toMillis() / MILLIS, list));
-    return taken == null ? Optional.empty() : Optional.ofNullable(taken.getValueOrElse(null));
+    Optional<byte[]> value = Optional.ofNullable(taken).map(found -> found.getValueOrElse(null));
+    value.ifPresent(bytes -> link.arrived(bytes.length));
+    return value;
   }
 
   @Override
@@ -91,13 +100,24 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   public boolean claim(String key, String holder, Duration time) {
     byte[] name = holder.getBytes(StandardCharsets.UTF_8);
     // The commands run in their order, so only one answer has to cross a slow link.
-    send(redis -> redis.set(key, name, SetArgs.Builder.nx().px(time)));
+    send(0, redis -> redis.set(key, name, SetArgs.Builder.nx().px(time)));
     boolean held = Arrays.equals(ask(redis -> redis.get(key)), name);
     if (held) {
       // If the key has changed hands meanwhile, a job is done twice, which does no harm.
-      send(redis -> redis.pexpire(key, time));
+      send(0, redis -> redis.pexpire(key, time));
     }
     return held;
+  }
+
+  private Optional<byte[]> fetch(Function<RedisCommands<String, byte[]>, byte[]> command) {
+    byte[] value = null;
+    link.began();
+    try {
+      value = ask(command);
+      return Optional.ofNullable(value);
+    } finally {
+      link.ended(value == null ? 0 : value.length);
+    }
   }
 
   private <T> @Nullable T ask(Function<RedisCommands<String, byte[]>, T> command) {
@@ -112,10 +132,17 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
     }
   }
 
-  private void send(Function<RedisAsyncCommands<String, byte[]>, RedisFuture<?>> command) {
+  private void send(
+      int bytes, Function<RedisAsyncCommands<String, byte[]>, RedisFuture<?>> command) {
     StatefulRedisConnection<String, byte[]> used = connection();
     try {
-      command.apply(used.async()).whenComplete((answer, failure) -> dropIfTimedOut(used, failure));
+      RedisFuture<?> sent = command.apply(used.async());
+      link.began();
+      sent.whenComplete(
+          (answer, failure) -> {
+            link.ended(failure == null ? bytes : 0);
+            dropIfTimedOut(used, failure);
+          });
     } catch (RedisException e) {
       throw new ExchangeException(e.getMessage(), e);
     }

@@ -17,11 +17,10 @@ public final class ForecastChoice {
 
   private ForecastChoice() {}
 
-  /** How far the table is forecast, or would be; empty if it has no dates or no number. */
+  /** How far the table is forecast, or would be; empty if it has no dates. */
   static Optional<Horizon> offered(UploadPreview preview) {
     boolean possible =
-        preview.numberLabel() != null
-            && preview.tableColumns().stream().anyMatch(column -> column.use() == ColumnUse.DATE);
+        preview.tableColumns().stream().anyMatch(column -> column.use() == ColumnUse.DATE);
     return Optional.ofNullable(preview.horizon())
         .or(() -> hinted(preview))
         .or(() -> possible ? Optional.of(GUESS) : Optional.empty());
@@ -32,6 +31,24 @@ public final class ForecastChoice {
         .map(warning -> warning.values())
         .filter(values -> values.size() > 2 && values.get(1) instanceof Number)
         .map(values -> new Horizon(((Number) values.get(1)).intValue(), values.get(2).toString()));
+  }
+
+  /**
+   * Whether the label has numbers, even if they are read as classes. Otherwise rows can only be
+   * counted.
+   */
+  static boolean hasAmounts(UploadPreview preview) {
+    return preview.numberLabel() != null
+        || (preview.tagLabel() == null
+            && preview.balance().stream().allMatch(one -> one.name().matches("[-+]?[\\d.,]+")));
+  }
+
+  /** Counted rows need no label. */
+  public static UploadOptions counting(UploadOptions options, UploadPreview preview, int steps) {
+    Map<String, String> fields = with(options, preview, steps).fields();
+    fields.remove("label");
+    fields.put("combine", "count");
+    return UploadOptions.of(fields);
   }
 
   static Optional<DataWarning> warning(UploadPreview preview, ImportNote note) {

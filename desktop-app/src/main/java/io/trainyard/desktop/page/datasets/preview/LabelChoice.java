@@ -37,8 +37,11 @@ final class LabelChoice extends HBox {
   private final HBox stepsLine;
   private boolean showing;
 
-  /** An entry of the second box. Without a kind, it is the forecast. */
-  private record Answer(@Nullable LabelKind kind, String text) {}
+  /**
+   * An entry of the second box. Without a kind, it is a forecast, of the label or of the rows'
+   * count.
+   */
+  private record Answer(@Nullable LabelKind kind, boolean counts, String text) {}
 
   LabelChoice(UploadPreviewViewModel viewModel, Translations texts) {
     super(8);
@@ -101,7 +104,9 @@ final class LabelChoice extends HBox {
     if (!kind.getItems().equals(answers)) {
       kind.getItems().setAll(answers);
     }
-    answers.stream().filter(one -> one.kind() == kindOf(preview)).forEach(kind::setValue);
+    answers.stream()
+        .filter(one -> one.kind() == kindOf(preview) && !one.counts())
+        .forEach(kind::setValue);
     Horizon horizon = preview.horizon();
     stepsLine.setVisible(horizon != null);
     steps.setText(horizon == null ? "" : Integer.toString(horizon.steps()));
@@ -114,13 +119,25 @@ final class LabelChoice extends HBox {
     if (preview.horizon() == null
         || (preview.tableColumns().size() > 2 && !ForecastChoice.isStacked(preview))) {
       for (LabelKind one : LabelKind.values()) {
-        answers.add(new Answer(one, texts.get("datasets.predict." + one.word())));
+        answers.add(
+            new Answer(one, /* counts= */ false, texts.get("datasets.predict." + one.word())));
       }
     }
     ForecastChoice.offered(preview)
         .map(new EstimateTexts(texts).verdict()::next)
-        .ifPresent(next -> answers.add(new Answer(null, texts.get("datasets.predict.next", next))));
+        .ifPresent(next -> answers.addAll(forecasts(preview, next)));
     return answers;
+  }
+
+  /** Once it is a forecast, the card of the series has the choice between a sum and a count. */
+  private List<Answer> forecasts(UploadPreview preview, String next) {
+    Answer ofLabel =
+        new Answer(null, /* counts= */ false, texts.get("datasets.predict.next", next));
+    Answer ofRows = new Answer(null, /* counts= */ true, texts.get("datasets.predict.count", next));
+    if (preview.horizon() != null) {
+      return List.of(ofLabel);
+    }
+    return ForecastChoice.hasAmounts(preview) ? List.of(ofLabel, ofRows) : List.of(ofRows);
   }
 
   private static @Nullable LabelKind kindOf(UploadPreview preview) {
@@ -142,7 +159,9 @@ final class LabelChoice extends HBox {
     } else if (wanted != null && wanted != kindOf(preview)) {
       viewModel.predict(wanted);
     } else if (wanted == null && preview.horizon() == null) {
-      ForecastChoice.offered(preview).ifPresent(horizon -> viewModel.forecast(horizon.steps()));
+      ForecastChoice.offered(preview)
+          .map(Horizon::steps)
+          .ifPresent(kind.getValue().counts() ? viewModel::count : viewModel::forecast);
     }
   }
 

@@ -1,9 +1,12 @@
 package io.trainyard.desktop.page.datasets.preview;
 
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.ReadingOptions.Every;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.forecast.SeriesPreview.Sample;
@@ -53,6 +56,7 @@ final class SeriesCard extends VBox {
   private final Map<ComboBox<String>, Function<ReadingOptions, @Nullable String>> boxes =
       new HashMap<>();
   private final ComboBox<String> region;
+  private final ComboBox<String> each;
   private final TextField ownDates = new TextField();
   private HolidayOption holidays = HolidayOption.of("");
   private Map<String, String> regions = Map.of();
@@ -67,6 +71,8 @@ final class SeriesCard extends VBox {
     keepPartial.setOnAction(event -> choose("keepPartial", keepPartial.isSelected() ? "true" : ""));
     addChoice("every", Every.values(), ReadingOptions::every);
     addChoice("combine", Combine.values(), ReadingOptions::combine);
+    each = add("idColumn", "derived", name -> name, name -> choose("idColumn", name));
+    boxes.put(each, options -> viewModel.option("idColumn"));
     addChoice("missing", Missing.values(), ReadingOptions::missing);
     addCountries();
     region =
@@ -91,7 +97,8 @@ final class SeriesCard extends VBox {
             choices,
             keepPartial,
             refusal);
-    Nodes.collapseIfHidden(this, name, sample, keepPartial, refusal, region.getParent());
+    Nodes.collapseIfHidden(
+        this, name, sample, keepPartial, refusal, region.getParent(), each.getParent());
     getStyleClass().add("card");
     setMinHeight(USE_PREF_SIZE);
     viewModel.upload().addListener((o, before, now) -> show());
@@ -218,6 +225,22 @@ final class SeriesCard extends VBox {
     asked &= error.isEmpty();
   }
 
+  /** Offers the columns whose values repeat, such as products or shops. */
+  private void showColumns(UploadPreview preview) {
+    Stream<String> repeating =
+        preview.tableColumns().stream()
+            .filter(column -> column.use() != ColumnUse.DATE && column.use() != ColumnUse.CLASS)
+            .filter(
+                column -> column.distinct() > 1 && column.distinct() < ColumnPreview.MAX_COUNTED)
+            .map(ColumnPreview::name);
+    List<String> names =
+        Stream.concat(Stream.of("", viewModel.option("idColumn")), repeating).distinct().toList();
+    if (!each.getItems().equals(names)) {
+      each.getItems().setAll(names);
+    }
+    each.getParent().setVisible(names.size() > 1 && !ForecastChoice.isStacked(preview));
+  }
+
   /** Refused dates stay in their field, to be corrected. */
   private void showHolidays(SeriesPreview series) {
     List<String> before = holidays.dates();
@@ -247,6 +270,7 @@ final class SeriesCard extends VBox {
     }
     sample.setVisible(series.samples().size() > 1);
     showHolidays(series);
+    viewModel.upload().get().ifPresent(upload -> showColumns(upload.preview()));
     boxes.forEach(
         (box, chosen) -> {
           box.setValue(Objects.requireNonNullElse(chosen.apply(series.chosen()), ""));

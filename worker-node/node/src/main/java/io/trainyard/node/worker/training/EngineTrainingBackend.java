@@ -1,6 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.node.dataset.loading.DatasetLoader;
@@ -17,7 +18,10 @@ import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.cache.LinkMeter;
 import io.trainyard.store.cache.WorkerExchange;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
@@ -36,8 +40,9 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private final TrainingResources resources;
   private final String device;
   private final Predicate<String> neighbourWorksFor;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(TrainingThreads.RUN, task));
+  private final WorkMeter work;
+  private volatile long threadId;
+  private final ExecutorService thread = Executors.newSingleThreadExecutor(this::newThread);
   private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
 
   /**
@@ -67,7 +72,27 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     this.neighbourWorksFor = neighbourWorksFor;
     this.resources = resources;
     this.device = device(engine);
+    LinkMeter link = resources.exchange().link().orElseGet(() -> new LinkMeter(System::nanoTime));
+    this.work = new WorkMeter(this::threadNanos, link, System::nanoTime);
     engine.warnings().forEach(LOG::warn);
+  }
+
+  private Thread newThread(Runnable task) {
+    Thread created = NamedThreads.daemon(TrainingThreads.RUN, task);
+    threadId = created.getId();
+    return created;
+  }
+
+  private long threadNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    return threadId != 0 && threads.isThreadCpuTimeSupported()
+        ? threads.getThreadCpuTime(threadId)
+        : 0;
+  }
+
+  @Override
+  public Computer.Work work() {
+    return work.measure();
   }
 
   @Override

@@ -233,7 +233,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             submitted,
             startingState.iteration(),
             resources,
-            listener::checkpointSaved);
+            saved -> listener.checkpointSaved(saved.outOf(reporter.progress().totalIterations())));
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     boolean mayGetHelp =
         resources.exchange().reachesOthers() && !Objects.equals(attemptSpec.spec().workers(), 1);

@@ -61,6 +61,51 @@ routes:
       it has deleted.
     errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
 
+  CLUSTER_EVENTS:
+    summary: List alerts and events
+    description: >-
+      Lists the alerts that last, and then up to 200 events since the start of the master: services
+      that ended or did not answer, computers that came or went, full disks and full heaps.
+
+  CLUSTER_LOAD:
+    summary: Show the last hour
+    description: >-
+      Shows a sample for every 10 s of the last hour, with the figures that are known for a service
+      or computer. An unknown name has no samples.
+    query:
+      - name: service
+        description: A service or worker, such as `kafka-1`.
+        schema:
+          type: string
+          default: master-1
+      - name: computer
+        description: A computer, instead of a service.
+        schema:
+          type: string
+
+  STORAGE:
+    summary: Show what is stored
+    description: Adds up the bytes of datasets, models, checkpoints and encoders.
+    errors: [CASSANDRA_UNAVAILABLE]
+
+  STORAGE_FREE:
+    summary: Delete unused encoders
+    description: >-
+      Deletes the weights of the encoders that no run uses, and shows what is stored afterwards. A
+      run that needs them makes the master fetch them again.
+    errors: [CASSANDRA_UNAVAILABLE]
+
+  COMPUTERS:
+    summary: List computers
+    description: Lists the computers with what each does or why it is idle, and what it has contributed.
+
+  RUN_TIMELINE:
+    summary: Show a run's timeline
+    description: >-
+      Shows when each worker of a run has computed, exchanged and waited. The master keeps this for
+      the last 100 runs since its start; others have no lanes.
+    errors: [RUN_NOT_FOUND]
+
   WORKERS:
     summary: List workers
     description: Lists the workers with the state from their latest heartbeats.

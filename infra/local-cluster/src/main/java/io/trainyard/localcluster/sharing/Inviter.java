@@ -1,6 +1,5 @@
-package io.trainyard.cli.cluster;
+package io.trainyard.localcluster.sharing;
 
-import io.trainyard.cli.Console;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
@@ -9,52 +8,44 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.sharing.ComputerAddresses;
-import io.trainyard.localcluster.sharing.GatewayClient;
-import io.trainyard.localcluster.sharing.JoinToken;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens the running cluster to other computers, and prints the command for the next one. */
-record JoinCommandPrinter(Console console, SupervisorClient supervisor) {
+/** Opens the running cluster to other computers, and invites one. Blocking. */
+public record Inviter(TrainyardHome home) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
-  void print() throws IOException {
-    TrainyardHome home = console.home();
+  /**
+   * An invitation, and the addresses that can stand in it if the other computer is in another
+   * network.
+   */
+  public record Offer(Invitation invitation, List<String> otherAddresses) {}
+
+  public Offer invite() throws IOException {
     LocalClusterFolder folder =
         new LocalClusterFolder(
             home.localClusterFolder(ClusterFile.read(home.clusterFile()).topology()));
     String password = folder.login().password();
     String fingerprint = ClusterCertificate.of(folder).fingerprint(password);
-    supervisor.share();
+    new SupervisorClient(home).share();
     int port = awaitGateway();
     String secret = new GatewayClient("127.0.0.1", port, fingerprint).invite(password);
     List<String> addresses = ComputerAddresses.ofThisComputer();
     if (addresses.isEmpty()) {
       throw new LocalClusterException("This computer is in no network, so no other one can join.");
     }
-    console.print("To add the workers of another computer, type there within 24 hours:");
-    console.print(
-        "  trainyard join "
-            + addresses.get(0)
-            + ":"
-            + port
-            + " "
-            + new JoinToken(secret, fingerprint).text());
-    if (addresses.size() > 1) {
-      console.print(
-          "Other addresses of this computer: "
-              + String.join(", ", addresses.subList(1, addresses.size()))
-              + ".");
-    }
+    return new Offer(
+        new Invitation(
+            new GatewayAddress(addresses.get(0), port), new JoinToken(secret, fingerprint)),
+        addresses.subList(1, addresses.size()));
   }
 
   /** Returns the port of the gateway when it is ready. */
   private int awaitGateway() throws IOException {
-    StatusWatch watch = supervisor.watch();
+    StatusWatch watch = new SupervisorClient(home).watch();
     long end = System.nanoTime() + LONGEST.toNanos();
     while (System.nanoTime() < end) {
       Optional<ServiceStatus> gateway =
@@ -72,7 +63,7 @@ record JoinCommandPrinter(Console console, SupervisorClient supervisor) {
     }
     throw new LocalClusterException(
         "The gateway for other computers did not start in time; its log is gateway.log in the folder box-…/log of "
-            + console.home().folder()
+            + home.folder()
             + ".");
   }
 }

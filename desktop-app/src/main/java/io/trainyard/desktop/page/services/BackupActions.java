@@ -1,0 +1,97 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.desktop.cluster.LocalChange;
+import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.storage.Backup;
+import io.trainyard.localcluster.storage.Restore;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.concurrent.atomic.AtomicReference;
+import javafx.scene.Node;
+import javafx.stage.FileChooser;
+
+/** Backs up and restores, after it has said the size. For the JavaFX thread. */
+record BackupActions(PageContext context, LocalComputer local, Node over) {
+  void backUp() {
+    context.run(
+        title("computers.backup"), progress -> new Backup(local.home()).bytes(), this::backUp);
+  }
+
+  private void backUp(long bytes) {
+    String title = title("computers.backup");
+    if (!ConfirmationDialogs.ask(
+        over,
+        texts(),
+        title,
+        texts().get("computers.backup.sure", texts().formats().bytes(bytes)),
+        texts().get("computers.backup.where"))) {
+      return;
+    }
+    FileChooser chooser = FileChoosers.file(title);
+    chooser.setInitialFileName(
+        "trainyard-"
+            + LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault())
+            + ".zip");
+    File file = FileChoosers.save(chooser, over.getScene().getWindow());
+    if (file != null) {
+      context
+          .navigation()
+          .changeLocal(
+              new LocalChange(
+                  title,
+                  progress -> local.backUp(file.toPath(), context.clock().instant(), progress),
+                  () ->
+                      context.succeeded(
+                          texts().get("computers.backup.done"),
+                          file + " · " + texts().formats().bytes(file.length()))));
+    }
+  }
+
+  void restore() {
+    String title = title("computers.restore");
+    File file = FileChoosers.open(FileChoosers.file(title), over.getScene().getWindow());
+    if (file != null) {
+      context.run(
+          title,
+          progress -> new Restore(local.home(), file.toPath()).check(),
+          manifest -> restore(file.toPath(), manifest));
+    }
+  }
+
+  private void restore(Path file, Backup.Manifest manifest) {
+    String title = title("computers.restore");
+    String text =
+        texts()
+            .get(
+                "computers.restore.sure",
+                texts().formats().dayAndTime(manifest.createdAt()),
+                texts().formats().bytes(manifest.bytes()));
+    AtomicReference<Path> former = new AtomicReference<>();
+    if (ConfirmationDialogs.ask(over, texts(), title, text, title)) {
+      context
+          .navigation()
+          .changeLocal(
+              new LocalChange(
+                  title,
+                  progress -> local.restore(file, context.clock().instant(), progress, former::set),
+                  () ->
+                      context.succeeded(
+                          texts().get("computers.restore.done"),
+                          texts().get("computers.restore.former", String.valueOf(former.get())))));
+    }
+  }
+
+  private String title(String key) {
+    return texts().get(key).replace("…", "");
+  }
+
+  private Translations texts() {
+    return context.texts();
+  }
+}

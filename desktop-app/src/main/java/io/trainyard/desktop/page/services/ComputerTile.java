@@ -1,0 +1,136 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ClickableNode;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/** One computer: what it has, what it does, and what it has contributed. For the JavaFX thread. */
+final class ComputerTile extends VBox {
+  private static final double WIDTH = 300;
+  private static final int MOST_CHOICES = 16;
+
+  private final Translations texts;
+  private final ComputerActions actions;
+  private final Label role = LabelFactory.caption("");
+  private final StatePill state = new StatePill();
+  private final Label activity = LabelFactory.wrapped("");
+  private final Label facts = LabelFactory.wrapped("", "caption");
+  private final Label contribution = LabelFactory.optional("caption");
+  private final MenuButton cores = new MenuButton();
+  private final Button pause;
+  private final HBox buttons;
+
+  ComputerTile(Translations texts, String name, ComputerActions actions, Runnable showLoad) {
+    this.texts = texts;
+    this.actions = actions;
+    pause = Buttons.small(texts.get("computers.pause"), actions::pause);
+    pause.setId("pause-computer");
+    cores.setId("limit-cores");
+    cores.getStyleClass().add("small");
+    buttons = LabelFactory.line(8, cores, pause);
+    buttons.addEventHandler(MouseEvent.MOUSE_CLICKED, MouseEvent::consume);
+    buttons.addEventHandler(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ENTER || key.getCode() == KeyCode.SPACE) {
+            key.consume();
+          }
+        });
+    getChildren()
+        .addAll(
+            LabelFactory.line(8, LabelFactory.strong(name), role, LabelFactory.spacer(), state),
+            activity,
+            facts,
+            contribution,
+            buttons);
+    getStyleClass().addAll("service-node", "pickable");
+    setId("computer-" + name);
+    Nodes.fixWidth(this, WIDTH);
+    ClickableNode.makeClickable(this, texts.get("computers.load.title", name), showLoad);
+  }
+
+  /** Only its own user can limit or pause a computer. */
+  void show(ComputerView computer, boolean own, ClusterSnapshot snapshot) {
+    boolean lost = computer.state().equals("LOST");
+    String run =
+        Optional.ofNullable(computer.runId()).flatMap(snapshot::run).map(RunTexts::name).orElse("");
+    role.setText(
+        own ? texts.get("computers.own") : computer.hasMaster() ? texts.get("computers.host") : "");
+    state.show(
+        lost ? StatusTone.DANGER : StatusTone.SUCCESS,
+        texts.find("computers.state." + computer.state()).orElse(computer.state()));
+    activity.setText(
+        texts
+            .find(
+                "computers.does."
+                    + Objects.requireNonNullElse(computer.idleReason(), computer.state()),
+                run)
+            .orElse(""));
+    facts.setText(facts(computer));
+    contribution.setText(
+        computer.helpedRuns() == 0
+            ? ""
+            : texts.get(
+                "computers.helped",
+                computer.helpedRuns(),
+                texts.formats().duration(Duration.ofSeconds(Math.round(computer.savedSeconds())))));
+    Nodes.setShown(buttons, own && (computer.cores() > 1 || !computer.hasMaster()));
+    Nodes.setShown(pause, !computer.hasMaster());
+    showCores(computer);
+  }
+
+  private String facts(ComputerView computer) {
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                texts.get("computers.cores", computer.cores()),
+                texts.formats().bytes(computer.memoryBytes())));
+    if (computer.threads() != null && computer.threads() < computer.cores()) {
+      all.add(1, texts.get("computers.gives", computer.threads()));
+    }
+    if (computer.linkMegabits() != null) {
+      all.add(texts.get("computers.link", Math.round(computer.linkMegabits())));
+    }
+    if (computer.roundTripMillis() != null && !computer.hasMaster()) {
+      all.add(texts.formats().millis(computer.roundTripMillis()));
+    }
+    return String.join(" · ", all);
+  }
+
+  private void showCores(ComputerView computer) {
+    Nodes.setShown(cores, computer.cores() > 1);
+    cores.setText(texts.get("computers.limit"));
+    if (cores.getItems().isEmpty()) {
+      int step = (computer.cores() + MOST_CHOICES - 1) / MOST_CHOICES;
+      IntStream.iterate(computer.cores(), count -> count > 0, count -> count - step)
+          .forEach(
+              count ->
+                  cores
+                      .getItems()
+                      .add(
+                          Buttons.menuItem(
+                              texts.get("computers.cores", count), () -> actions.limit(count))));
+    }
+  }
+}

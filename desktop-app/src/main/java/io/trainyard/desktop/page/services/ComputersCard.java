@@ -1,0 +1,136 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The computers of the cluster, and the buttons that add one, join and leave. For the JavaFX
+ * thread.
+ */
+final class ComputersCard extends TitledCard {
+  private final PageContext context;
+  private final Translations texts;
+  private final LocalComputer local;
+  private final ComputerActions actions;
+  private final Consumer<String> showLoad;
+  private final FlowPane tiles = new FlowPane(12, 12);
+  private final Map<String, ComputerTile> byName = new HashMap<>();
+  private final InvitationBox invitation;
+  private final Label hint = LabelFactory.optional("muted");
+  private final Button add;
+  private final Button join;
+  private final Button leave;
+  private final Button stopSharing;
+
+  private record Listed(List<ComputerView> computers, Optional<String> guestName) {}
+
+  /** The listener receives the name of a computer that the user has clicked. */
+  ComputersCard(PageContext context, LocalClusterControl control, Consumer<String> showLoad) {
+    super(context.texts().get("computers.title"));
+    this.context = context;
+    this.texts = context.texts();
+    this.local = control.computer();
+    this.showLoad = showLoad;
+    invitation = new InvitationBox(texts);
+    actions = new ComputerActions(context, control, this, invitation::show);
+    stopSharing =
+        button(
+            "stop-sharing", "computers.stopSharing", () -> actions.stopSharing(invitation::hide));
+    leave = button("leave-cluster", "computers.leave", actions::leave);
+    join =
+        button(
+            "join-cluster",
+            "computers.join",
+            () -> new JoinDialog(context, local).show(getScene().getWindow()));
+    add = button("add-computer", "computers.add", actions::add);
+    add.getStyleClass().add("primary");
+    withAction(LabelFactory.line(8, stopSharing, leave, join, add));
+    tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
+    getChildren().addAll(invitation, tiles, hint);
+    setMinHeight(USE_PREF_SIZE);
+  }
+
+  private Button button(String id, String key, Runnable action) {
+    Button button = Buttons.of(texts.get(key), action);
+    button.setId(id);
+    return button;
+  }
+
+  /** Shows the buttons that apply; the status is null while nothing runs here. */
+  void show(@Nullable LocalClusterStatus status) {
+    boolean here = context.usesLocalCluster();
+    boolean joined = here && local.topology().isJoined();
+    boolean shared =
+        here
+            && status != null
+            && status.services().stream()
+                .anyMatch(service -> service.kind() == ServiceKind.GATEWAY);
+    Nodes.setShown(add, here && !joined);
+    Nodes.setShown(join, here && !joined && !shared);
+    Nodes.setShown(leave, joined);
+    Nodes.setShown(stopSharing, shared);
+    hint.setText(
+        here && !joined && byName.size() < 2 && !invitation.isVisible()
+            ? texts.get("computers.hint")
+            : "");
+    if (!context.isConnected()) {
+      show(new Listed(List.of(), Optional.empty()));
+    }
+  }
+
+  void poll() {
+    if (context.isConnected()) {
+      context.start(
+          BackgroundTask.unlisted(
+                  texts.get("computers.title"),
+                  progress ->
+                      new Listed(
+                          context.client().cluster().computers().computers(), local.guestName()))
+              .onSuccess(this::show)
+              .orLog("The master lists no computers"));
+    }
+  }
+
+  /** Tiles stay in place, so that they keep the focus and an open menu. */
+  private void show(Listed listed) {
+    List<String> names = listed.computers().stream().map(ComputerView::name).toList();
+    if (!byName.isEmpty() && !byName.keySet().containsAll(names)) {
+      invitation.hide();
+    }
+    byName.keySet().retainAll(names);
+    for (ComputerView computer : listed.computers()) {
+      boolean own =
+          context.usesLocalCluster()
+              && listed.guestName().map(computer.name()::equals).orElse(computer.hasMaster());
+      byName
+          .computeIfAbsent(
+              computer.name(),
+              name -> new ComputerTile(texts, name, actions, () -> showLoad.accept(name)))
+          .show(computer, own, context.snapshot());
+    }
+    List<ComputerTile> next = names.stream().map(byName::get).toList();
+    if (!tiles.getChildren().equals(next)) {
+      tiles.getChildren().setAll(next);
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.storage.HomeStorage;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+/** What takes the space on this computer, and its backup. For the JavaFX thread. */
+final class StorageCard extends TitledCard {
+  private static final double BAR_WIDTH = 220;
+  private static final double SIZE_WIDTH = 80;
+
+  private final PageContext context;
+  private final Translations texts;
+  private final LocalComputer local;
+  private final VBox lines = new VBox(6);
+  private final Button free;
+  private boolean askedMaster;
+
+  private record Measured(HomeStorage.Sizes sizes, boolean detailed) {}
+
+  StorageCard(PageContext context, LocalComputer local) {
+    super(context.texts().get("computers.storage"));
+    this.context = context;
+    this.texts = context.texts();
+    this.local = local;
+    BackupActions backups = new BackupActions(context, local, this);
+    free = button("free-space", "computers.storage.free", this::free);
+    free.setDisable(true);
+    getChildren()
+        .addAll(
+            lines,
+            new FlowPane(
+                8,
+                8,
+                button("back-up", "computers.backup", backups::backUp),
+                button("restore", "computers.restore", backups::restore),
+                free));
+    setMinHeight(USE_PREF_SIZE);
+  }
+
+  private Button button(String id, String key, Runnable action) {
+    Button button = Buttons.of(texts.get(key), action);
+    button.setId(id);
+    return button;
+  }
+
+  /** Whether the master has come or gone since the last look. */
+  boolean isOutdated() {
+    return askedMaster != hasMaster();
+  }
+
+  void poll() {
+    boolean asks = hasMaster();
+    askedMaster = asks;
+    context.start(
+        BackgroundTask.unlisted(
+                texts.get("computers.storage"),
+                progress ->
+                    new Measured(
+                        storage().measure(asks ? context.client().cluster().storage() : null),
+                        asks))
+            .onSuccess(this::show)
+            .onFailure(failure -> note().setText(FailureMessage.of(texts, failure).happened())));
+  }
+
+  /** The master of a joined cluster tells of another computer's disk. */
+  private boolean hasMaster() {
+    return context.isConnected() && !local.topology().isJoined();
+  }
+
+  private HomeStorage storage() {
+    return new HomeStorage(local.home());
+  }
+
+  private void show(Measured now) {
+    long total = now.sizes().total();
+    long freeable = now.sizes().freeable();
+    note()
+        .setText(
+            texts.get(
+                "computers.storage.total", texts.formats().bytes(total), local.home().folder()));
+    lines
+        .getChildren()
+        .setAll(
+            now.sizes().parts().entrySet().stream()
+                .map(
+                    part ->
+                        line(
+                            part.getKey() == HomeStorage.Part.DATABASES && !now.detailed()
+                                ? "ALL_DATA"
+                                : part.getKey().name(),
+                            part.getValue(),
+                            total))
+                .toList());
+    free.setDisable(freeable == 0);
+    free.setText(
+        freeable == 0
+            ? texts.get("computers.storage.free")
+            : texts.get("computers.storage.freeBytes", texts.formats().bytes(freeable)));
+  }
+
+  private Node line(String part, long bytes, long total) {
+    ProgressMeter bar = new ProgressMeter();
+    bar.show((double) bytes / total);
+    Nodes.fixWidth(bar, BAR_WIDTH);
+    Label size = new Label(texts.formats().bytes(bytes));
+    size.setAlignment(Pos.CENTER_RIGHT);
+    Nodes.fixWidth(size, SIZE_WIDTH);
+    Label name = new Label(texts.sentences().get("space." + part));
+    bar.setAccessibleText(name.getText());
+    return LabelFactory.line(12, bar, size, name);
+  }
+
+  private void free() {
+    String title = free.getText().replace("…", "");
+    boolean asks = hasMaster();
+    if (ConfirmationDialogs.ask(this, texts, title, texts.get("computers.storage.sure"), title)) {
+      context.run(
+          title,
+          progress -> {
+            storage().deleteCopies();
+            return new Measured(
+                storage().measure(asks ? context.client().cluster().freeStorage() : null), asks);
+          },
+          this::show);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.download.Download;
+import io.trainyard.localcluster.control.Downtime;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.storage.Backup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard backup}: copies all data into one file. */
+@Command(name = "backup", mixinStandardHelpOptions = true)
+public final class BackupCommand extends ProcessCommand {
+  @Parameters(paramLabel = "FILE", descriptionKey = "file")
+  private Path file = Path.of("");
+
+  @Option(names = "--force")
+  private boolean force;
+
+  public BackupCommand(Console console, ChosenCluster cluster) {
+    super(console, cluster);
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (cluster.isCompose()) {
+      throw new UsageException(
+          "This works without containers only; see Backup in docs/operate/compose.md.");
+    }
+    TrainyardHome home = console.ownHome();
+    Backup backup = new Backup(home);
+    backup.check(file);
+    if (Files.exists(file) && !force) {
+      throw new UsageException(file + " exists; --force replaces it.");
+    }
+    console.print(
+        "Backing up " + QuantityFormat.bytes(backup.bytes()) + ", before compression ...");
+    Downtime stopped =
+        Downtime.begin(
+            home,
+            () -> console.print("Stopping Trainyard meanwhile; runs continue afterwards ..."));
+    try (stopped) {
+      backup.write(file, Instant.now(), progress(console));
+      console.showTransient("");
+      console.print(
+          file
+              + " has "
+              + QuantityFormat.bytes(Files.size(file))
+              + ". It contains the access token, so keep it private.");
+    } finally {
+      new LocalClusterStartup(console).restart(stopped.likeBefore());
+    }
+    return ExitCode.OK;
+  }
+
+  static Download.Progress progress(Console console) {
+    return (done, total) ->
+        console.showTransient(QuantityFormat.bytes(done) + " of " + QuantityFormat.bytes(total));
+  }
+}

@@ -1,0 +1,68 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.ProcessCommand;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.localcluster.control.Downtime;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.storage.Backup;
+import io.trainyard.localcluster.storage.Restore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard restore}: replaces all data by that of a backup. */
+@Command(name = "restore", mixinStandardHelpOptions = true)
+public final class RestoreCommand extends ProcessCommand {
+  @Parameters(paramLabel = "FILE", descriptionKey = "file")
+  private Path file = Path.of("");
+
+  @Option(names = "--yes")
+  private boolean yes;
+
+  public RestoreCommand(Console console, ChosenCluster cluster) {
+    super(console, cluster);
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (cluster.isCompose()) {
+      throw new UsageException(
+          "This works without containers only; see Backup in docs/operate/compose.md.");
+    }
+    TrainyardHome home = console.ownHome();
+    Restore restore = new Restore(home, file);
+    Backup.Manifest manifest = restore.check();
+    console.print(
+        "The backup of %s has %s."
+            .formatted(
+                manifest.createdAt().atZone(ZoneId.systemDefault()).toLocalDate(),
+                QuantityFormat.bytes(manifest.bytes())));
+    if (!yes && !console.confirm("Put it in place of the data in " + home.folder() + "?")) {
+      console.print("Nothing has changed; --yes restores without this question.");
+      return ExitCode.SOFTWARE;
+    }
+    restore.unpack(BackupCommand.progress(console));
+    console.showTransient("");
+    Downtime stopped = Downtime.begin(home, () -> console.print("Stopping Trainyard ..."));
+    try (stopped) {
+      console.print(
+          "Restored. The former data stays in "
+              + restore.replace(Instant.now())
+              + " until you delete it.");
+    }
+    // The backup may be of the other mode.
+    new LocalClusterStartup(console)
+        .restart(
+            stopped.likeBefore().map(before -> SupervisorOptions.ofHome(home, before.ports())));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,90 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Style;
+import io.trainyard.cli.text.Table;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
+import io.trainyard.localcluster.storage.HomeStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard storage}: shows what takes the space, and frees what can be fetched again. */
+@Command(name = "storage", mixinStandardHelpOptions = true)
+public final class StorageCommand extends ClusterCommand {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(names = "--free")
+  private boolean free;
+
+  private record Answer(Map<HomeStorage.Part, Long> bytes, long freedBytes) {}
+
+  public StorageCommand(Console console, ChosenCluster cluster, CommandContext context) {
+    super(context);
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (cluster.isCompose()) {
+      throw new UsageException(
+          "This works without containers only; `docker system df -v` shows their volumes.");
+    }
+    TrainyardHome home = console.ownHome();
+    HomeStorage storage = new HomeStorage(home);
+    boolean asked = hasMaster(home);
+    HomeStorage.Sizes before = storage.measure(asked ? context.client().cluster().storage() : null);
+    if (!free) {
+      return print(before, 0, asked);
+    }
+    storage.deleteCopies();
+    HomeStorage.Sizes after =
+        storage.measure(asked ? context.client().cluster().freeStorage() : null);
+    return print(after, before.freeable() - after.freeable(), asked);
+  }
+
+  /** The master of a joined cluster tells of another computer's disk. */
+  private static boolean hasMaster(TrainyardHome home) throws IOException {
+    return HomeMode.of(home.active()).startsForReading()
+        || new SupervisorClient(home).status().isPresent();
+  }
+
+  private int print(HomeStorage.Sizes sizes, long freed, boolean detailed) {
+    Table table = new Table(">SIZE", "WHAT");
+    sizes
+        .parts()
+        .forEach(
+            (part, bytes) ->
+                table.row(
+                    QuantityFormat.bytes(bytes),
+                    Sentences.PLAIN.get(
+                        "space."
+                            + (part == HomeStorage.Part.DATABASES && !detailed
+                                ? "ALL_DATA"
+                                : part))));
+    List<String> lines = new ArrayList<>(table.lines(Style.PLAIN));
+    lines.add(console.ownHome().folder() + " takes " + QuantityFormat.bytes(sizes.total()) + ".");
+    if (free) {
+      lines.add("Freed " + QuantityFormat.bytes(freed) + ".");
+    } else if (sizes.freeable() > 0) {
+      lines.add(
+          "`trainyard storage --free` deletes "
+              + QuantityFormat.bytes(sizes.freeable())
+              + " that can be fetched again.");
+    }
+    return answer(new Answer(sizes.parts(), freed), lines);
+  }
+}

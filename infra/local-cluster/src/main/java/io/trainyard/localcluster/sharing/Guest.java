@@ -1,0 +1,106 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.sharing.JoinException.Obstacle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/**
+ * Makes this computer a member of another one's cluster, or ends that. Starts nothing. Blocking.
+ */
+public record Guest(TrainyardHome own) {
+  /** What the other computer has said to the leaving. */
+  public enum Farewell {
+    HEARD,
+    UNREACHABLE,
+    UNKNOWN_THERE
+  }
+
+  /** Returns the name that this computer has got. */
+  public String join(Invitation invitation, String name) throws IOException, InterruptedException {
+    JoinedHome joined = new JoinedHome(own);
+    refuseIfInUse();
+    joined.checkSpace();
+    Membership membership = ask(invitation, name);
+    new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
+    GatewayAddress gateway = invitation.gateway();
+    joined.create(
+        new JoinedCluster(
+            gateway.host(), gateway.port(), invitation.token().fingerprint(), membership));
+    return membership.computer();
+  }
+
+  /** The gateways of all versions refuse only in sentences, which begin alike. */
+  private static Membership ask(Invitation invitation, String name) {
+    JoinToken token = invitation.token();
+    try {
+      return invitation
+          .gateway()
+          .call(token.fingerprint(), client -> client.join(token.secret(), name));
+    } catch (GatewayRefusal e) {
+      String sentence = String.valueOf(e.getMessage());
+      if (sentence.startsWith(ClusterMembers.WRONG_TOKEN)) {
+        throw new JoinException(Obstacle.EXPIRED, sentence, e);
+      }
+      throw sentence.startsWith(ProgramProtocol.OTHER_VERSION)
+          ? new JoinException(Obstacle.OTHER_VERSION, sentence, e)
+          : e;
+    }
+  }
+
+  /** An idle embedded mode is no obstacle: merely opening the window starts it. */
+  private void refuseIfInUse() throws IOException {
+    Optional<LocalClusterStatus> running = new SupervisorClient(own).status();
+    if (running.isPresent() && !running.get().isEmbedded()) {
+      throw new JoinException(
+          Obstacle.IN_USE,
+          "A local cluster is running; stop it with `trainyard down` before you join another one.");
+    }
+    if (running.isPresent()
+        && Files.exists(LocalClusterFolder.of(own, Topology.embedded()).demandFile())) {
+      throw new JoinException(
+          Obstacle.IN_USE,
+          "The embedded mode is at work; wait, or stop it with `trainyard down` before you join.");
+    }
+  }
+
+  /** Empty unless it has joined one. */
+  public Optional<JoinedCluster> cluster() throws IOException {
+    JoinedHome joined = new JoinedHome(own);
+    return joined.exists()
+        ? Optional.of(JoinedCluster.read(joined.folder().joinedClusterFile()))
+        : Optional.empty();
+  }
+
+  /** The listener is called before the workers stop, if they run. */
+  public Farewell leave(JoinedCluster cluster, Runnable stopping)
+      throws IOException, InterruptedException {
+    LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(own.active()));
+    if (end.isNeeded()) {
+      stopping.run();
+      end.shutDown();
+    }
+    Farewell farewell = reportTo(cluster);
+    PatientFiles.deleteTree(own.joined());
+    return farewell;
+  }
+
+  private static Farewell reportTo(JoinedCluster cluster) {
+    try {
+      cluster.gateway().leave(cluster.membership().secret());
+      return Farewell.HEARD;
+    } catch (IOException e) {
+      return Farewell.UNREACHABLE;
+    } catch (LocalClusterException e) {
+      return Farewell.UNKNOWN_THERE;
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.localcluster.LocalClusterException;
+
+/** A computer cannot join. The message is for the command line; the window words the obstacle. */
+public final class JoinException extends LocalClusterException {
+  private static final long serialVersionUID = 1L;
+
+  private final Obstacle obstacle;
+
+  /** Each has its own remedy. */
+  public enum Obstacle {
+    INCOMPLETE,
+    EXPIRED,
+    OTHER_VERSION,
+    OTHER_COMPUTER,
+    NOT_SHARED,
+    UNREACHABLE,
+    IN_USE
+  }
+
+  JoinException(Obstacle obstacle, String sentence) {
+    super(sentence);
+    this.obstacle = obstacle;
+  }
+
+  JoinException(Obstacle obstacle, String sentence, Throwable cause) {
+    super(sentence, cause);
+    this.obstacle = obstacle;
+  }
+
+  public Obstacle obstacle() {
+    return obstacle;
+  }
+}

@@ -1,0 +1,47 @@
+package io.trainyard.localcluster.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class InvitationTest {
+  private static final Invitation ONE =
+      new Invitation(
+          new GatewayAddress("192.168.1.20", 7443),
+          new JoinToken("a-_".repeat(7) + "b", "Z9".repeat(11)));
+
+  @Test
+  void survivesWhatChatsAndMailsAdd() {
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      StringBuilder text = new StringBuilder(ONE.text());
+      text.insert(
+          text.length() - random.nextInt(40), List.of("\n", "\r\n", " ", "\u00A0").get(i % 4));
+      String pasted =
+          List.of("", "  ", "Here it is:\n", "`").get(random.nextInt(4))
+              + text
+              + List.of("", "\n", "`").get(i % 3);
+
+      assertThat(Invitation.parse(pasted)).as(pasted).isEqualTo(ONE);
+    }
+    assertThat(Invitation.parse(ONE.text().replace("trainyard join ", ""))).isEqualTo(ONE);
+  }
+
+  @Test
+  void everyCutInvitationIsIncomplete() {
+    IntStream.range(0, ONE.text().length())
+        .mapToObj(end -> ONE.text().substring(0, end))
+        .forEach(
+            cut ->
+                assertThatThrownBy(() -> Invitation.parse(cut))
+                    .as(cut)
+                    .isInstanceOfSatisfying(
+                        JoinException.class,
+                        e ->
+                            assertThat(e.obstacle()).isEqualTo(JoinException.Obstacle.INCOMPLETE)));
+  }
+}

@@ -1,0 +1,30 @@
+package io.trainyard.contract.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The last hour of a service or computer; the oldest sample first. */
+public record LoadHistory(List<Sample> samples) {
+  public LoadHistory {
+    samples = List.copyOf(samples);
+  }
+
+  /**
+   * The figures that are known for it at one time.
+   *
+   * @param processor share of all cores of the computer, from 0 to 1
+   * @param diskBytes what a service has stored, or what is free on a computer
+   * @param throughput per second: requests of the master, and items of a worker or computer
+   * @param latencyMillis of the master's requests, of a service's health check, or of a heartbeat
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Sample(
+      Instant at,
+      @Nullable Double processor,
+      @Nullable Long memoryBytes,
+      @Nullable Long diskBytes,
+      @Nullable Double throughput,
+      @Nullable Double latencyMillis) {}
+}

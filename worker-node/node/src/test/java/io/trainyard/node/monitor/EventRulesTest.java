@@ -1,0 +1,109 @@
+package io.trainyard.node.monitor;
+
+import static io.trainyard.node.monitor.Observations.START;
+import static io.trainyard.node.monitor.Observations.WELL;
+import static io.trainyard.node.monitor.Observations.at;
+import static io.trainyard.node.monitor.Observations.load;
+import static io.trainyard.node.monitor.Observations.worker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.internal.supervisor.ServiceReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class EventRulesTest {
+  private final EventLog log = new EventLog(ZoneOffset.UTC);
+  private final EventRules rules = new EventRules(log, "host");
+
+  private List<String> after(Observation... seen) {
+    Stream.of(seen).forEach(rules::apply);
+    return log.list().events().stream().map(ClusterEvent::sentence).toList();
+  }
+
+  @Test
+  void aCrashIsOneEventAlthoughTheHealthCheckFailsToo() {
+    ServiceReport.Outage open = new ServiceReport.Outage("redis", START, null);
+    ServiceReport.Outage over = new ServiceReport.Outage("redis", START, START.plusSeconds(8));
+
+    assertThat(after(at(5, "redis", List.of(open))))
+        .containsExactly("Redis ended at 14:03, and is being started again.");
+    assertThat(after(at(10, "redis", List.of(over)), at(15, "", List.of(over))))
+        .containsExactly("Redis ended at 14:03 and was back after 8 s.");
+  }
+
+  @Test
+  void aComputerComesIsCutOffComesBackAndLeaves() {
+    assertThat(
+            after(
+                at(0, worker("laptop", "UP", WELL), worker("host", "UP", WELL)),
+                at(10, worker("laptop", "LOST", WELL))))
+        .first()
+        .asString()
+        .startsWith("laptop has been cut off since 14:03.");
+    assertThat(after(at(30, worker("laptop", "UP", WELL)), at(70)))
+        .containsExactlyInAnyOrder(
+            "laptop left or paused at 14:04.",
+            "laptop was cut off at 14:03 and was back after 30 s.",
+            "laptop connected at 14:03.");
+  }
+
+  @Test
+  void withoutKafkaNoComputerCountsAsCutOff() {
+    WorkerView silent = worker("laptop", "LOST", WELL);
+
+    assertThat(
+            after(
+                at(0, worker("laptop", "UP", WELL)),
+                at(10, "kafka", List.of(), silent),
+                at(15, silent),
+                at(40, worker("laptop", "UP", WELL))))
+        .containsExactly(
+            "Kafka stopped answering at 14:03 and was back after 5 s.",
+            "laptop connected at 14:03.");
+  }
+
+  @Test
+  void aLimitMustBeExceededForItsWholeTime() {
+    WorkerView full = worker("host", "UP", load(4_000_000_000L, 0.96));
+
+    assertThat(after(at(0, full), at(55, full), at(58, worker("host", "UP", WELL)), at(60, full)))
+        .isEmpty();
+    assertThat(after(at(120, full))).singleElement().asString().contains("less than 5 GB");
+    assertThat(after(at(360, full)))
+        .contains("The memory of host-worker-1 has been near its limit since 14:04.");
+    assertThat(after(at(365))).hasSize(2).allMatch(sentence -> sentence.endsWith("for 5 min."));
+  }
+
+  @Test
+  void anAlertOutlivesAFloodOfEvents() {
+    log.begin(ClusterEvent.Code.DISK_LOW, "host", START);
+    IntStream.range(1, 500)
+        .mapToObj(START::plusSeconds)
+        .forEach(then -> log.put(ClusterEvent.Code.COMPUTER_LEFT, "laptop", then, then));
+
+    assertThat(log.list().events()).hasSize(EventLog.MOST).first().matches(ClusterEvent::isAlert);
+  }
+
+  @Test
+  void theLimitsAreThoseOfPrometheus() throws IOException {
+    String alerts = Files.readString(Path.of("../../infra/monitoring/prometheus/alerts.yml"));
+
+    assertThat(alerts)
+        .containsPattern(
+            "disk_free_bytes\\) < %de9\\s+for: %dm"
+                .formatted(
+                    EventRules.LEAST_FREE_DISK / 1_000_000_000,
+                    EventRules.DISK_LOW_FOR.toMinutes()))
+        .containsPattern(
+            "HeapFull\\s+expr: .*> %s\\s+for: %dm"
+                .formatted(EventRules.FULLEST_HEAP, EventRules.HEAP_FULL_FOR.toMinutes()));
+  }
+}
