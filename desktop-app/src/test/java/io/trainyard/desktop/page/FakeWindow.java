@@ -4,6 +4,7 @@ import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.FeedListener;
@@ -125,6 +126,11 @@ public final class FakeWindow implements LiveFeeds, UserNotifications, Navigatio
   @Override
   public void startLocal(StartIntent intent) {
     opened.add("start");
+  }
+
+  @Override
+  public void changeLocal(LocalChange change) {
+    opened.add(change.title());
   }
 
   @Override
