@@ -3,6 +3,8 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Work on this computer that stops Trainyard, which the window shows like a start.
@@ -16,5 +18,19 @@ public record LocalChange(String title, Work work, Runnable then) {
   public interface Work {
     /** Returns what to start afterwards. */
     SupervisorOptions run(Download.Progress progress) throws IOException, InterruptedException;
+  }
+
+  /** The same, but a retry after a failed start does not repeat the work, such as a restore. */
+  public LocalChange once() {
+    AtomicReference<@Nullable SupervisorOptions> next = new AtomicReference<>();
+    return new LocalChange(
+        title,
+        progress -> {
+          SupervisorOptions known = next.get();
+          SupervisorOptions options = known == null ? work.run(progress) : known;
+          next.set(options);
+          return options;
+        },
+        then);
   }
 }

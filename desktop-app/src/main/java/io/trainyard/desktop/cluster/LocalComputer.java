@@ -1,6 +1,7 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.download.Download;
+import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.LocalSecrets;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.Downtime;
@@ -23,13 +24,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Shares, joins, limits and backs up this computer. All but {@link #topology} block. Thread-safe.
- */
+/** Shares, joins, limits and backs up this computer. Most methods block. Thread-safe. */
 public record LocalComputer(TrainyardHome home, Map<String, String> environment) {
   /** What the home has. Looks only at a few file names. */
   public Topology topology() {
     return HomeMode.of(home.active()).topology();
+  }
+
+  /** Whether other computers can join, now or after the next start. Looks only at file names. */
+  public boolean isShared() {
+    return new LocalSecrets(home).areShared();
   }
 
   /** Its name in the cluster that it has joined. */
@@ -63,26 +67,17 @@ public record LocalComputer(TrainyardHome home, Map<String, String> environment)
 
   /** Also replaces the secrets, which the other computers know. */
   public SupervisorOptions stopSharing() throws IOException, InterruptedException {
-    try (Downtime stopped = Downtime.begin(home, () -> {})) {
-      new LocalSecrets(home).replace();
-      return stopped.likeBefore().orElseGet(this::asItIs);
-    }
+    return whileStopped(home, () -> new LocalSecrets(home).replace());
   }
 
   public SupervisorOptions limit(ThreadLimit limit) throws IOException, InterruptedException {
-    try (Downtime stopped = Downtime.begin(home.active(), () -> {})) {
-      limit.saveIn(home.active());
-      return stopped.likeBefore().orElseGet(this::asItIs).withThreads(limit);
-    }
+    return whileStopped(home.active(), () -> limit.saveIn(home.active())).withThreads(limit);
   }
 
   public SupervisorOptions backUp(Path file, Instant now, Download.Progress progress)
       throws IOException, InterruptedException {
     new Backup(home).check(file);
-    try (Downtime stopped = Downtime.begin(home, () -> {})) {
-      new Backup(home).write(file, now, progress);
-      return stopped.likeBefore().orElseGet(this::asItIs);
-    }
+    return whileStopped(home, () -> new Backup(home).write(file, now, progress));
   }
 
   /** The listener receives the folder with the former data. */
@@ -91,11 +86,40 @@ public record LocalComputer(TrainyardHome home, Map<String, String> environment)
       throws IOException, InterruptedException {
     Restore restore = new Restore(home, file);
     restore.unpack(progress);
-    Downtime stopped = Downtime.begin(home, () -> {});
-    try (stopped) {
-      former.accept(restore.replace(now));
-    }
+    var unused = whileStopped(home, () -> former.accept(restore.replace(now)));
+    // The backup may be of the other mode.
     return asItIs();
+  }
+
+  private interface FileWork {
+    void run() throws IOException;
+  }
+
+  /** Returns what to start afterwards. If the work fails or is cancelled, starts it itself. */
+  private SupervisorOptions whileStopped(TrainyardHome which, FileWork work)
+      throws IOException, InterruptedException {
+    Downtime stopped = Downtime.begin(which, () -> {});
+    try (stopped) {
+      work.run();
+    } catch (IOException | RuntimeException e) {
+      stopped.likeBefore().ifPresent(before -> startAfter(e, before));
+      throw e;
+    }
+    return stopped.likeBefore().orElseGet(this::asItIs);
+  }
+
+  private void startAfter(Exception failure, SupervisorOptions before) {
+    boolean cancelled = Thread.interrupted();
+    try {
+      new LocalClusterControl(home, environment).start(before, (done, total) -> {}, status -> {});
+    } catch (IOException | LocalClusterException e) {
+      failure.addSuppressed(e);
+    } catch (InterruptedException e) {
+      cancelled = true;
+    }
+    if (cancelled) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private SupervisorOptions asItIs() {

@@ -243,7 +243,12 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void changeLocal(LocalChange change) {
-    start(() -> welcome.start(change));
+    if (welcome.isBusy()) {
+      notifications.show(
+          UserNotifications.Kind.WARNING, change.title(), texts.get("computers.busy"));
+    } else {
+      start(() -> welcome.start(change.once()));
+    }
   }
 
   /** Shows the progress of a start, or of the one that is under way. */

@@ -34,7 +34,7 @@ class StorageIT {
       assertThat(cluster.succeed("predict", "moods", "--text=The trip was fantastic").out())
           .contains("happy");
 
-      cluster.succeed("rm", "moods", "--yes");
+      cluster.succeed("rm", "moods");
       assertThat(free(cluster)).isEqualTo(WEIGHTS);
       assertThat(cluster.succeed("train", "--dataset", "reviews", "--json").lastJson().toString())
           .contains("minilm");

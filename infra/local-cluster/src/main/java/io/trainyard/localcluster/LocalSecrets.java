@@ -29,6 +29,11 @@ public record LocalSecrets(TrainyardHome home) {
    * @throws LocalClusterException if a local cluster runs
    */
   public void replace() throws IOException {
+    replace(true);
+  }
+
+  /** The same, but it can keep the token, which the user's scripts know. */
+  public void replace(boolean alsoToken) throws IOException {
     HomeLock lock = HomeLock.acquire(home.clusterLock());
     try (lock) {
       endSharing();
@@ -37,8 +42,10 @@ public record LocalSecrets(TrainyardHome home) {
         ClusterCertificate.delete(folder);
         folder.deletePassword();
       }
-      PatientFiles.delete(home.tokenFile());
-      var unused = home.token();
+      if (alsoToken) {
+        PatientFiles.delete(home.tokenFile());
+        var unused = home.token();
+      }
     }
   }
 

@@ -10,8 +10,6 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,6 @@ import javafx.beans.binding.Bindings;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The computers of the cluster, and the buttons that add one, join and leave. For the JavaFX
@@ -68,6 +65,7 @@ final class ComputersCard extends TitledCard {
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
     getChildren().addAll(invitation, tiles, hint);
     setMinHeight(USE_PREF_SIZE);
+    showButtons();
   }
 
   private Button button(String id, String key, Runnable action) {
@@ -76,15 +74,11 @@ final class ComputersCard extends TitledCard {
     return button;
   }
 
-  /** Shows the buttons that apply; the status is null while nothing runs here. */
-  void show(@Nullable LocalClusterStatus status) {
+  /** Shows the buttons that apply. */
+  void showButtons() {
     boolean here = context.usesLocalCluster();
     boolean joined = here && local.topology().isJoined();
-    boolean shared =
-        here
-            && status != null
-            && status.services().stream()
-                .anyMatch(service -> service.kind() == ServiceKind.GATEWAY);
+    boolean shared = here && !joined && local.isShared();
     Nodes.setShown(add, here && !joined);
     Nodes.setShown(join, here && !joined && !shared);
     Nodes.setShown(leave, joined);

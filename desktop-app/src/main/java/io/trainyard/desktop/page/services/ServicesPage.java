@@ -137,7 +137,7 @@ public final class ServicesPage extends Page {
     buttons.show(
         context.usesLocalCluster() ? status : null,
         !context.usesLocalCluster() && !(state instanceof ConnectionState.Connected));
-    computers.show(status);
+    computers.showButtons();
     boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
     if (nowhere && state instanceof ConnectionState.NoCluster none) {

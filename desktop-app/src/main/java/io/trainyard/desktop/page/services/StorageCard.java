@@ -40,7 +40,7 @@ final class StorageCard extends TitledCard {
     this.local = local;
     BackupActions backups = new BackupActions(context, local, this);
     free = button("free-space", "computers.storage.free", this::free);
-    free.setDisable(true);
+
     getChildren()
         .addAll(
             lines,

@@ -12,8 +12,10 @@ import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.storage.HomeStorage;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -71,6 +73,9 @@ public final class DownCommand extends ProcessCommand {
         purged.folders().isEmpty() && cluster.kind() != null
             ? "The chosen mode has no data; nothing was deleted."
             : "The data of the local cluster was deleted.");
+    for (Path kept : new HomeStorage(home).leftByRestores()) {
+      console.print("The data in " + kept + " stays until you delete it.");
+    }
   }
 
   private int stopContainers() throws Exception {

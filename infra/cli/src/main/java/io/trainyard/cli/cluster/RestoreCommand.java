@@ -62,7 +62,12 @@ public final class RestoreCommand extends ProcessCommand {
     // The backup may be of the other mode.
     new LocalClusterStartup(console)
         .restart(
-            stopped.likeBefore().map(before -> SupervisorOptions.ofHome(home, before.ports())));
+            stopped
+                .likeBefore()
+                .map(
+                    before ->
+                        SupervisorOptions.ofHome(home, before.ports())
+                            .withThreads(before.threads())));
     return ExitCode.OK;
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
@@ -72,6 +73,7 @@ public final class Downtime implements AutoCloseable {
       }
     }
     return new SupervisorOptions(home, topology, new RequestedPorts(ports, true))
+        .withThreads(status.threads() == null ? null : new ThreadLimit(status.threads()))
         .withExtraWorkers(topology.equals(kind));
   }
 

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -35,13 +36,15 @@ public record Backup(TrainyardHome home) {
 
   static final int FORMAT = 1;
 
-  /** By their paths in the home. All else stays out, also files of the user's own. */
+  /**
+   * By their paths in the home. All else stays out: files of the user's own, and the access token
+   * and the sharing, so that a restore lets nobody back in.
+   */
   private static final Pattern INCLUDED =
-      Pattern.compile(
-          "box-(embedded|default|full)(/.*)?|token|auth-header|desktop\\.json|thread-limit");
+      Pattern.compile("box-(embedded|default|full)(/.*)?|desktop\\.json");
 
   private static final Pattern EXCLUDED =
-      Pattern.compile("box-\\w+/((log|scratch)(/.*)?|processes\\.json)");
+      Pattern.compile("box-\\w+/((log|scratch)(/.*)?|(processes|shared)\\.json)");
 
   /**
    * @param protocol the newest that the version which has written the data knows
@@ -55,8 +58,13 @@ public record Backup(TrainyardHome home) {
 
   /** Before compression. Roughly, while Trainyard runs. */
   public long bytes() throws IOException {
+    return bytes(file -> !HomeStorage.isSparse(file));
+  }
+
+  private long bytes(Predicate<Path> counted) throws IOException {
     return entries().stream()
         .filter(Files::isRegularFile)
+        .filter(counted)
         .mapToLong(file -> file.toFile().length())
         .sum();
   }
@@ -101,7 +109,9 @@ public record Backup(TrainyardHome home) {
       try (FileOutputStream out = new FileOutputStream(part.toFile());
           ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
         writeEntries(
-            zip, new Manifest(FORMAT, RecordCodec.NEWEST_PROTOCOL, now, bytes()), progress);
+            zip,
+            new Manifest(FORMAT, RecordCodec.NEWEST_PROTOCOL, now, bytes(any -> true)),
+            progress);
         zip.finish();
         zip.flush();
         out.getFD().sync();

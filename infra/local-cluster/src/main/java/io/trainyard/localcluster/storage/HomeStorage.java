@@ -100,7 +100,24 @@ public record HomeStorage(TrainyardHome home) {
   /** Data that a start or a restore has moved aside. Only the user deletes it. */
   static boolean isOld(Path entry) {
     String name = entry.getFileName().toString();
-    return name.matches("box-.*\\.old-.*") || name.startsWith(Restore.BEFORE);
+    return name.matches("box-.*\\.old-.*")
+        || name.startsWith(Restore.BEFORE)
+        || name.equals(Restore.UNPACKED);
+  }
+
+  /** A running Kafka gives each index a length of 10 MB, which takes almost no space. */
+  static boolean isSparse(Path file) {
+    return file.toString().endsWith(".index") || file.toString().endsWith(".timeindex");
+  }
+
+  /** What restores have moved aside, or left unfinished. */
+  public List<Path> leftByRestores() throws IOException {
+    try (Stream<Path> entries = Files.list(home.folder())) {
+      return entries
+          .filter(entry -> isOld(entry) && !entry.getFileName().toString().startsWith("box-"))
+          .sorted()
+          .toList();
+    }
   }
 
   /** Deletes the {@link Part#COPIES}. Windows keeps those that a node has open. */
@@ -139,7 +156,7 @@ public record HomeStorage(TrainyardHome home) {
       BasicFileAttributes attributes =
           Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (attributes.isRegularFile()) {
-        visitor.accept(path, attributes.size());
+        visitor.accept(path, isSparse(path) ? 0 : attributes.size());
       } else if (attributes.isDirectory()) {
         try (Stream<Path> entries = Files.list(path)) {
           entries.forEach(entry -> walk(entry, visitor));

@@ -7,6 +7,8 @@ import io.trainyard.contract.download.Download;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.EOFException;
@@ -17,7 +19,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -29,6 +33,7 @@ import java.util.zip.ZipFile;
 /** Replaces the data of a home by that of a {@link Backup}, and deletes nothing. Blocking. */
 public record Restore(TrainyardHome home, Path file) {
   static final String BEFORE = "before-restore-";
+  static final String UNPACKED = "restoring";
   private static final int LONGEST_MANIFEST = 10_000;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -50,6 +55,10 @@ public record Restore(TrainyardHome home, Path file) {
       if (entry == null) {
         throw new LocalClusterException(
             file + " is no backup of Trainyard. For an export, use `trainyard import`.");
+      }
+      if (SystemRequirements.isWindows() && zip.getEntry("box-embedded/") == null) {
+        throw new LocalClusterException(
+            "This is the backup of a cluster, which Windows cannot run. Restore it on Linux or macOS, and bring its runs here with `trainyard export`.");
       }
       return Json.read(
           zip.getInputStream(entry).readNBytes(LONGEST_MANIFEST), Backup.Manifest.class);
@@ -104,22 +113,53 @@ public record Restore(TrainyardHome home, Path file) {
   }
 
   /**
-   * Needs a {@link Downtime}, after {@link #unpack}.
+   * Needs a {@link Downtime}, after {@link #unpack}. Ends the sharing, since the backup does not
+   * know who has lost access since.
    *
    * @return the folder with what the home had before
    */
   public Path replace(Instant now) throws IOException {
     Path before = Files.createTempDirectory(home.folder(), BEFORE + STAMP.format(now) + "-");
     OwnerOnly.restrict(before);
-    for (Path entry : covered(home.folder())) {
-      PatientFiles.move(entry, before.resolve(entry.getFileName()));
+    LocalSecrets secrets = new LocalSecrets(home);
+    boolean shared = secrets.areShared();
+    Deque<Move> done = new ArrayDeque<>();
+    try {
+      moveAll(home.folder(), before, done);
+      moveAll(unpacked(), home.folder(), done);
+    } catch (IOException e) {
+      throw undo(done, before, e);
     }
-    for (Path entry : covered(unpacked())) {
-      OwnerOnly.restrict(entry);
-      PatientFiles.move(entry, home.folder().resolve(entry.getFileName()));
-    }
+    secrets.replace(shared);
     PatientFiles.deleteTree(unpacked());
     return before;
+  }
+
+  private record Move(Path from, Path to) {}
+
+  private static void moveAll(Path from, Path to, Deque<Move> done) throws IOException {
+    for (Path entry : covered(from)) {
+      Move move = new Move(entry, to.resolve(entry.getFileName()));
+      OwnerOnly.restrict(entry);
+      PatientFiles.move(move.from(), move.to());
+      done.push(move);
+    }
+  }
+
+  private LocalClusterException undo(Deque<Move> done, Path before, IOException cause) {
+    String failed = "The data cannot be replaced (" + cause + "). ";
+    try {
+      for (Move move : done) {
+        PatientFiles.move(move.to(), move.from());
+      }
+      PatientFiles.delete(before);
+      PatientFiles.deleteTree(unpacked());
+      return new LocalClusterException(failed + "Nothing has changed.", cause);
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+      return new LocalClusterException(
+          failed + "Look for the former data in " + before + ".", cause);
+    }
   }
 
   private static List<Path> covered(Path folder) throws IOException {
@@ -129,7 +169,7 @@ public record Restore(TrainyardHome home, Path file) {
   }
 
   private Path unpacked() {
-    return home.folder().resolve("restoring");
+    return home.folder().resolve(UNPACKED);
   }
 
   private LocalClusterException unreadable(Exception cause) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.localcluster.LocalSecrets;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,19 +46,27 @@ class BackupTest {
   }
 
   @Test
-  void aRestoreBringsDataTimesAndTheTokenAndMovesTheFormerDataAside() throws IOException {
+  void aRestoreBringsDataAndTimesButNoAccessAndMovesTheFormerDataAside() throws IOException {
     TrainyardHome first =
-        home("first", BLOB, "desktop.json", "cache/weights/1", "box-embedded/log/master-1.log");
+        home(
+            "first",
+            BLOB,
+            "desktop.json",
+            "cache/weights/1",
+            "box-embedded/log/master-1.log",
+            "box-full/shared.json");
     Files.setLastModifiedTime(first.folder().resolve(BLOB), FileTime.from(NOW));
     TrainyardHome second = home("second", "box-default/data/kafka-1/x", "notes.txt");
     Restore restore = new Restore(second, backUp(first));
+    String token = second.token().secret();
 
     restore.unpack((done, total) -> {});
     Path former = restore.replace(NOW);
 
     assertThat(second.folder().resolve(BLOB)).hasContent("first " + BLOB);
     assertThat(Files.getLastModifiedTime(second.folder().resolve(BLOB)).toInstant()).isEqualTo(NOW);
-    assertThat(second.token().secret()).isEqualTo(first.token().secret());
+    assertThat(second.token().secret()).isEqualTo(token);
+    assertThat(new LocalSecrets(second).areShared()).isFalse();
     assertThat(former.resolve("box-default/data/kafka-1/x")).exists();
     assertThat(
             Stream.of(
@@ -68,6 +78,31 @@ class BackupTest {
                     "restoring")
                 .filter(name -> Files.exists(second.folder().resolve(name))))
         .containsExactly("desktop.json", "notes.txt");
+  }
+
+  @Test
+  void aRestoreIntoASharedHomeLocksItsGuestsOut() throws IOException {
+    TrainyardHome shared = home("second", "box-default/shared.json");
+    String known = shared.token().secret();
+    Restore restore = new Restore(shared, backUp(home("first", BLOB)));
+
+    restore.unpack((done, total) -> {});
+    var unused = restore.replace(NOW);
+
+    assertThat(shared.token().secret()).isNotEqualTo(known);
+  }
+
+  @Test
+  void aRestoreThatFailsHalfwayPutsTheDataBack() throws IOException {
+    TrainyardHome second = home("second", BLOB);
+    Restore restore = new Restore(second, backUp(home("first", BLOB)));
+    restore.unpack((done, total) -> {});
+    PatientFiles.deleteTree(second.folder().resolve(Restore.UNPACKED));
+
+    assertThatThrownBy(() -> restore.replace(NOW)).hasMessageEndingWith("Nothing has changed.");
+
+    assertThat(second.folder().resolve(BLOB)).hasContent("second " + BLOB);
+    assertThat(new HomeStorage(second).leftByRestores()).isEmpty();
   }
 
   @Test
@@ -91,8 +126,8 @@ class BackupTest {
   @CsvSource({
     "1, box-embedded/../../outside, foreign file",
     "1, bin/redis-server, foreign file",
-    "2, token, newer version",
-    "1, token, larger than it says"
+    "2, desktop.json, newer version",
+    "1, desktop.json, larger than it says"
   })
   void refusesWhatItHasNotWritten(int format, String entry, String why) throws IOException {
     Path file = folder.resolve("other.zip");

@@ -53,7 +53,10 @@ public record StorageService(BlobStore blobs, Supplier<RunRegistry> registry) im
         .distinct()
         .flatMap(encoder -> encoder.files().stream())
         .forEach(file -> unused.remove(file.sha256()));
-    return blob -> blob.kind() == BlobKind.WEIGHTS && unused.contains(blob.id());
+    return blob ->
+        blob.kind() == BlobKind.WEIGHTS
+            && unused.contains(blob.id())
+            && !blob.attributes().containsKey(WeightsBlobs.UPLOADED);
   }
 
   private static boolean isOfRun(BlobRecord blob) {

@@ -57,9 +57,11 @@ final class EventLog {
     alert(code, subject).ifPresent(open -> put(code, subject, open.since(), now));
   }
 
-  /** Takes back an alert that will never end. */
-  synchronized void withdraw(ClusterEvent.Code code, String subject) {
-    alert(code, subject).ifPresent(events::remove);
+  /** Takes back an alert that will never end, and returns when it began. */
+  synchronized Optional<Instant> withdraw(ClusterEvent.Code code, String subject) {
+    Optional<ClusterEvent> open = alert(code, subject);
+    open.ifPresent(events::remove);
+    return open.map(ClusterEvent::since);
   }
 
   private Optional<ClusterEvent> alert(ClusterEvent.Code code, String subject) {

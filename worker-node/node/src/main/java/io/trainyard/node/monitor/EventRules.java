@@ -101,8 +101,8 @@ final class EventRules {
   /** Also one that has been lost for so long that the master no longer lists it. */
   private void noteLeaving(String name, Instant now) {
     connected.remove(name);
-    log.withdraw(Code.COMPUTER_LOST, name);
-    log.put(Code.COMPUTER_LEFT, name, now, now);
+    Instant gone = log.withdraw(Code.COMPUTER_LOST, name).orElse(now);
+    log.put(Code.COMPUTER_LEFT, name, gone, gone);
   }
 
   private void watchLimits(Observation now) {

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Keeps each file of an encoder as a blob, whose id is the pinned hash. */
 public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
+  /** An attribute of the blob. */
+  public static final String UPLOADED = "uploaded";
+
   /** Weights stay until a user frees them: a cluster without a network could not get them again. */
   public static Set<String> referenced() {
     return Stream.of(Encoder.values())
@@ -33,6 +36,11 @@ public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
   @Override
   public Optional<Path> inPlace(WeightsFile file) {
     return blobs.fileOf(file.sha256());
+  }
+
+  @Override
+  public void markUploaded(WeightsFile file) {
+    blobs.annotate(file.sha256(), UPLOADED, "true");
   }
 
   @Override

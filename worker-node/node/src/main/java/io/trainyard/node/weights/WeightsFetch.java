@@ -10,6 +10,7 @@ import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.weights.WeightsUnavailableException.Obstacle;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -202,13 +203,16 @@ final class WeightsFetch {
       try {
         store.put(
             file.getKey(),
-            file.getValue(),
+            // The user may have freed the space while the other files came.
+            Files.exists(file.getValue())
+                ? file.getValue()
+                : finder.find(file.getKey(), progressAfter(before)),
             bytes -> update(new Status.Working(EncoderView.State.STORING, before + bytes, null)));
-        if (store.inPlace(file.getKey()).isPresent()) {
-          finder.deleteDownload(file.getKey());
-        }
       } catch (IOException e) {
         throw WeightsFinder.unreadable(e);
+      }
+      if (store.inPlace(file.getKey()).isPresent()) {
+        deleteDownload(file.getKey());
       }
       done += file.getKey().bytes();
     }
@@ -236,5 +240,13 @@ final class WeightsFetch {
 
   private static long bytesOf(Collection<WeightsFile> files) {
     return files.stream().mapToLong(WeightsFile::bytes).sum();
+  }
+
+  private void deleteDownload(WeightsFile file) {
+    try {
+      finder.deleteDownload(file);
+    } catch (IOException e) {
+      LOG.atWarn().log("The download of {} stays: {}", file.name(), e.toString());
+    }
   }
 }

@@ -117,6 +117,7 @@ public final class WeightsService implements Encoders {
             e);
       }
       store.put(file, content, bytes -> {});
+      store.markUploaded(file);
     }
     // Queued runs would otherwise fail with a fetch that ended before the files came.
     Stream.of(Encoder.values())

@@ -21,6 +21,9 @@ public interface WeightsStore {
     return Optional.empty();
   }
 
+  /** Notes that a user has brought this stored file, so that it may not be had again. */
+  default void markUploaded(WeightsFile file) {}
+
   /** Writes a file and verifies it; returns false, with nothing written, if it is not stored. */
   boolean copyTo(WeightsFile file, OutputStream out) throws IOException;
 

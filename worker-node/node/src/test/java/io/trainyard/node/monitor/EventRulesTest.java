@@ -56,6 +56,16 @@ class EventRulesTest {
   }
 
   @Test
+  void aComputerThatNeverComesBackHasLeftWhenItWasLastSeen() {
+    assertThat(
+            after(
+                at(0, worker("laptop", "UP", WELL)),
+                at(10, worker("laptop", "LOST", WELL)),
+                at(3_700)))
+        .containsExactlyInAnyOrder("laptop connected at 14:03.", "laptop left or paused at 14:03.");
+  }
+
+  @Test
   void withoutKafkaNoComputerCountsAsCutOff() {
     WorkerView silent = worker("laptop", "LOST", WELL);
 
