@@ -88,7 +88,8 @@ final class WorkerNode {
                 address.toString(),
                 config.computer(),
                 LoadMeter.start(
-                    nodeResources.scheduler("load"), config.dataDir(), ProcessMemory::bytes),
+                        nodeResources.scheduler("load"), config.dataDir(), ProcessMemory::bytes)
+                    ::latest,
                 shared.log(),
                 shared.journal(),
                 backend,

@@ -164,6 +164,7 @@ class SearchIT {
               id,
               "http://127.0.0.1:1",
               Optional.empty(),
+              () -> null,
               log,
               journal,
               backend,

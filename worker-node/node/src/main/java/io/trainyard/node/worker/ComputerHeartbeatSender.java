@@ -4,10 +4,10 @@ import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +20,15 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
   private final HeartbeatSender sender;
   private final String name;
   private final long memory;
-  private final LoadMeter load;
+  private final Supplier<Computer.@Nullable Load> load;
   private final TrainingBackend backend;
   private volatile @Nullable Double roundTripMillis;
 
   ComputerHeartbeatSender(
-      HeartbeatSender sender, String name, LoadMeter load, TrainingBackend backend) {
+      HeartbeatSender sender,
+      String name,
+      Supplier<Computer.@Nullable Load> load,
+      TrainingBackend backend) {
     this.load = load;
     this.backend = backend;
     this.sender = sender;
@@ -43,7 +46,7 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
             memory,
             roundTripMillis,
             ComputeThreads.shared().limit(),
-            load.latest(),
+            load.get(),
             backend.work());
     long start = System.nanoTime();
     return sender

@@ -3,10 +3,10 @@ package io.trainyard.node.worker;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.RecordSender;
-import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ public final class Worker implements AutoCloseable {
       String workerId,
       String address,
       Optional<String> computer,
-      LoadMeter load,
+      Supplier<Computer.@Nullable Load> load,
       RecordLog log,
       LogJournal journal,
       TrainingBackend backend,

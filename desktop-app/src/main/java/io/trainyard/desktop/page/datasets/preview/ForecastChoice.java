@@ -39,6 +39,7 @@ public final class ForecastChoice {
    */
   static boolean hasAmounts(UploadPreview preview) {
     return preview.numberLabel() != null
+        || hinted(preview).isPresent()
         || (preview.tagLabel() == null
             && preview.balance().stream().allMatch(one -> one.name().matches("[-+]?[\\d.,]+")));
   }
