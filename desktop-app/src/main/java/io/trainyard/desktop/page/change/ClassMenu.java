@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.change;
 
+import io.trainyard.desktop.control.NameDialog;
 import io.trainyard.desktop.text.Translations;
 import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;

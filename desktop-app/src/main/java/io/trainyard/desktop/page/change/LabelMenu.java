@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.NameDialog;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

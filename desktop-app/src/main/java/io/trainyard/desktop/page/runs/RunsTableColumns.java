@@ -98,7 +98,7 @@ final class RunsTableColumns {
     columns.add(
         number(
             "submitted",
-            150,
+            175,
             entry -> entry.runs().get(0).submittedAt().toEpochMilli(),
             entry -> formats.dayAndTime(entry.runs().get(0).submittedAt())));
     columns.add(duration());

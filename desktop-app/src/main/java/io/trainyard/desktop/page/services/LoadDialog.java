@@ -6,6 +6,7 @@ import io.trainyard.contract.cluster.LoadHistory.Sample;
 import io.trainyard.desktop.chart.PlainChart;
 import io.trainyard.desktop.chart.items.ItemAxis;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
@@ -49,7 +50,8 @@ final class LoadDialog {
     this.context = context;
     this.texts = context.texts();
     charts.setId("load-charts");
-    charts.setPrefSize(3 * CHART_WIDTH + 60, 2 * CHART_HEIGHT + 50);
+    Nodes.fixWidth(charts, 3 * CHART_WIDTH + 60);
+    charts.setPrefHeight(2 * CHART_HEIGHT + 50);
     dialog.initOwner(owner);
     dialog.getDialogPane().setContent(charts);
     dialog

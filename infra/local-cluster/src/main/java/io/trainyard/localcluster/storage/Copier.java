@@ -24,13 +24,14 @@ final class Copier {
         count > 0;
         count = in.readNBytes(buffer, 0, buffer.length)) {
       done += count;
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedIOException("cancelled");
-      } else if (done > total) {
+      if (done > total) {
         throw new ZipException("its files are larger than it says");
       }
       out.write(buffer, 0, count);
       progress.received(done, total);
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException("cancelled");
+      }
     }
   }
 

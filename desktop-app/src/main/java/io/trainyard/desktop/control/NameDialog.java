@@ -1,6 +1,5 @@
-package io.trainyard.desktop.page.change;
+package io.trainyard.desktop.control;
 
-import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.function.Predicate;
