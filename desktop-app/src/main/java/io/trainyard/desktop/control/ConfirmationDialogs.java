@@ -22,18 +22,32 @@ public final class ConfirmationDialogs {
    * @param yes label of the button that confirms
    */
   public static Alert question(Translations texts, String title, String text, String yes) {
+    Alert question = plainQuestion(texts, title, text, yes);
+    preferNo(question);
+    return question;
+  }
+
+  private static Alert plainQuestion(Translations texts, String title, String text, String yes) {
     Alert question = new Alert(Alert.AlertType.CONFIRMATION, text);
     question.setTitle(title);
     question.setHeaderText(title);
     question.setGraphic(null);
     setAnswers(texts, question.getDialogPane(), yes);
-    preferNo(question);
     return question;
   }
 
   /** Shows a {@link #question} over the window of a node, and waits for the answer. */
   public static boolean ask(Node over, Translations texts, String title, String text, String yes) {
-    Alert question = question(texts, title, text, yes);
+    return isConfirmed(over, question(texts, title, text, yes));
+  }
+
+  /** The same for an action that does no harm, which Enter therefore confirms. */
+  public static boolean offer(
+      Node over, Translations texts, String title, String text, String yes) {
+    return isConfirmed(over, plainQuestion(texts, title, text, yes));
+  }
+
+  private static boolean isConfirmed(Node over, Alert question) {
     question.initOwner(over.getScene().getWindow());
     return question.showAndWait().filter(ConfirmationDialogs::isYes).isPresent();
   }

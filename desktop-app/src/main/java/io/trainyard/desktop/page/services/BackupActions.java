@@ -25,7 +25,7 @@ record BackupActions(PageContext context, LocalComputer local, Node over) {
 
   private void backUp(long bytes) {
     String title = title("computers.backup");
-    if (!ConfirmationDialogs.ask(
+    if (!ConfirmationDialogs.offer(
         over,
         texts(),
         title,

@@ -18,6 +18,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ public final class StatusCommand extends ProcessCommand {
       print(status.orElseThrow(), report.get());
       computers.ifPresent(view -> view.lines().forEach(console::print));
       report.get().problems().forEach(console::print);
-      report.get().eventLines(Clock.systemDefaultZone()).forEach(console::print);
+      report.get().eventLines(Clock.system(ZoneId.systemDefault())).forEach(console::print);
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));

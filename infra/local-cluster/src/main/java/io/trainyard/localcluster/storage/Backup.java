@@ -47,6 +47,8 @@ public record Backup(TrainyardHome home) {
       Pattern.compile("box-\\w+/((log|scratch)(/.*)?|(processes|shared)\\.json)");
 
   /**
+   * What a restore must know first.
+   *
    * @param protocol the newest that the version which has written the data knows
    * @param bytes of all files before they were compressed
    */

@@ -13,6 +13,9 @@ public final class CurrentHelp {
   /** Help that failed or was not needed is offered again after this time. */
   private static final Duration RETRY = Duration.ofMinutes(1);
 
+  /** After an outage of the network, clients find the services again one by one. */
+  private static final Duration RETRY_AFTER_OUTAGE = Duration.ofSeconds(5);
+
   private final Function<RunToHelp, HelperSession> sessions;
   private final Executor trainingThread;
   private final LongSupplier nanoTime;
@@ -38,12 +41,17 @@ public final class CurrentHelp {
     HelperSession current = session;
     Optional<RunToHelp> now = Optional.ofNullable(current).map(HelperSession::runToHelp);
     Optional<RunToHelp> next = choice.apply(now);
-    boolean ended = current != null && current.isStopped();
-    if (next.equals(now) && !(ended && nanoTime.getAsLong() - started > RETRY.toNanos())) {
+    if (next.equals(now) && !(current != null && isDueAgain(current))) {
       return;
     }
     end();
     next.ifPresent(this::start);
+  }
+
+  private boolean isDueAgain(HelperSession last) {
+    return last.isStopped()
+        && nanoTime.getAsLong() - started
+            > (last.wasCutOff() ? RETRY_AFTER_OUTAGE : RETRY).toNanos();
   }
 
   private void start(RunToHelp run) {

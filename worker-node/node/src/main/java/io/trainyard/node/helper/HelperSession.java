@@ -1,5 +1,7 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.contract.error.ErrorType;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
@@ -38,6 +40,7 @@ public final class HelperSession implements Runnable {
   private final ExchangeKeys keys;
   private long waitingSince;
   private volatile boolean stopped;
+  private volatile boolean cutOff;
   private volatile @Nullable Long lastWork;
   private long lastOffer;
   private volatile @Nullable ShareHelp training;
@@ -86,18 +89,33 @@ public final class HelperSession implements Runnable {
     } catch (HelpStoppedException e) {
       leave();
     } catch (ExchangeException e) {
+      cutOff = true;
       LOG.debug("Redis fails; this worker offers its help again later", e);
     } catch (IOException | RuntimeException e) {
       // Help is optional, so no fault may end the thread on which this worker's own runs train.
-      LOG.atWarn()
-          .addKeyValue("runId", run.runId())
-          .setCause(e)
-          .log("{} cannot help with this run", workerId);
+      failed(e);
       leave();
     } finally {
       stopped = true;
       release();
     }
+  }
+
+  private void failed(Exception e) {
+    cutOff = e instanceof TrainyardException known && known.code().type() == ErrorType.EXTERNAL;
+    if (cutOff) {
+      LOG.atInfo().log("{} cannot help yet: {}", workerId, e.getMessage());
+    } else {
+      LOG.atWarn()
+          .addKeyValue("runId", run.runId())
+          .setCause(e)
+          .log("{} cannot help with this run", workerId);
+    }
+  }
+
+  /** Whether it has ended because a service did not answer. */
+  boolean wasCutOff() {
+    return cutOff;
   }
 
   private void leave() {

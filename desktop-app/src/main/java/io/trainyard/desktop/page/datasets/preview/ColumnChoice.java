@@ -45,7 +45,10 @@ public final class ColumnChoice {
     List<String> texts = new ArrayList<>(options.textColumns());
     texts.remove(column);
     if (role == ColumnRole.CLASS) {
-      return copy(options, column, uses, texts);
+      Map<String, String> fields = options.fields();
+      // Whoever chooses a label no longer counts the rows.
+      fields.remove("combine", "count");
+      return copy(UploadOptions.of(fields), column, uses, texts);
     } else if (role == ColumnRole.TEXT) {
       texts.add(column);
     } else {

@@ -46,7 +46,7 @@ public final class ForecastChoice {
 
   /** Counted rows need no label. */
   public static UploadOptions counting(UploadOptions options, UploadPreview preview, int steps) {
-    Map<String, String> fields = with(options, preview, steps).fields();
+    Map<String, String> fields = ofLabel(options, preview, steps).fields();
     fields.remove("label");
     fields.put("combine", "count");
     return UploadOptions.of(fields);
@@ -79,8 +79,15 @@ public final class ForecastChoice {
     return UploadOptions.of(fields);
   }
 
-  /** Keeps the label, unless the master proposes one. Drops the options that a forecast refuses. */
+  /** Forecasts the label, or counts the rows if that has no amounts. */
   public static UploadOptions with(UploadOptions options, UploadPreview preview, int steps) {
+    return preview.horizon() != null || hasAmounts(preview)
+        ? ofLabel(options, preview, steps)
+        : counting(options, preview, steps);
+  }
+
+  /** Keeps the label, unless the master proposes one. Drops the options that a forecast refuses. */
+  private static UploadOptions ofLabel(UploadOptions options, UploadPreview preview, int steps) {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(ColumnChoice.classColumn(preview))
         .ifPresent(label -> fields.put("label", label));

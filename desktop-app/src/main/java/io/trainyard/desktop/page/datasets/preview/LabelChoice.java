@@ -17,6 +17,7 @@ import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,15 @@ final class LabelChoice extends HBox {
    */
   private record Answer(@Nullable LabelKind kind, boolean counts, String text) {}
 
+  /** JavaFX shows no prompt once a box has had a value. */
+  private final class ColumnCell extends ListCell<String> {
+    @Override
+    protected void updateItem(@Nullable String name, boolean empty) {
+      super.updateItem(name, empty);
+      setText(name == null ? column.getPromptText() : name);
+    }
+  }
+
   LabelChoice(UploadPreviewViewModel viewModel, Translations texts) {
     super(8);
     this.viewModel = viewModel;
@@ -50,6 +60,7 @@ final class LabelChoice extends HBox {
     column.setId("label-column");
     column.setAccessibleText(texts.get("datasets.classTitle"));
     column.setPrefWidth(COLUMN_WIDTH);
+    column.setButtonCell(new ColumnCell());
     column.valueProperty().addListener((o, before, now) -> chosen());
     kind.setId("label-kind");
     kind.setAccessibleText(texts.get("datasets.predict.kind"));
@@ -99,6 +110,7 @@ final class LabelChoice extends HBox {
     if (!column.getItems().equals(names)) {
       column.getItems().setAll(names);
     }
+    column.setPromptText(preview.horizon() == null ? "" : texts.get("datasets.predict.rows"));
     column.setValue(ColumnChoice.classColumn(preview));
     List<Answer> answers = answers(preview);
     if (!kind.getItems().equals(answers)) {

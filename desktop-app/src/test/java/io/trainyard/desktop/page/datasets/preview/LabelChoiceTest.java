@@ -7,6 +7,8 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.WindowThread;
@@ -100,6 +102,19 @@ class LabelChoiceTest {
     assertThat(api.requests.get(0)).contains("horizon=8", "label=survived");
     assertThat(api.requests.get(1)).contains("horizon=30");
     assertThat(api.requests.get(2)).contains("predict=number").doesNotContain("horizon");
+  }
+
+  @Test
+  void aLabelWithoutAmountsIsForecastByCountingUntilAnotherIsChosen() {
+    UploadPreview classes = api.staged.preview();
+
+    UploadOptions counting = ForecastChoice.with(UploadOptions.NONE, classes, 14);
+
+    assertThat(counting.fields()).containsEntry("combine", "count").doesNotContainKey("label");
+    assertThat(ColumnChoice.with(counting, classes, "fare", ColumnRole.CLASS).fields())
+        .containsEntry("label", "fare")
+        .containsEntry("horizon", "14")
+        .doesNotContainKey("combine");
   }
 
   @Test

@@ -1,0 +1,59 @@
+package io.trainyard.node.helper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CurrentHelpTest {
+  private static final RunToHelp RUN =
+      new RunToHelp(
+          "run",
+          1,
+          new RunSpec(
+              ModelType.MLP, "data", new Hyperparameters(4, 8, 0.001, 5), null, List.of(), 2),
+          "data");
+
+  private final AtomicLong clock = new AtomicLong();
+  private final List<Long> offeredAtSecond = new ArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource({"CASSANDRA_UNAVAILABLE, 6", "INVALID_DATASET, 61"})
+  void helpIsOfferedAgainSoonOnlyAfterAnOutage(ErrorCode failure, long second) {
+    CurrentHelp help = new CurrentHelp(run -> failing(failure), Runnable::run, clock::get);
+
+    for (int now = 0; now <= second; now++) {
+      clock.set(Duration.ofSeconds(now).toNanos());
+      help.choose(current -> Optional.of(RUN));
+    }
+
+    assertThat(offeredAtSecond).containsExactly(0L, second);
+  }
+
+  private HelperSession failing(ErrorCode failure) {
+    offeredAtSecond.add(Duration.ofNanos(clock.get()).toSeconds());
+    return new HelperSession(
+        RUN,
+        "worker-2",
+        new InMemoryExchange(),
+        HelperTraining.inEngine(
+            (run, window, stopped) -> {
+              throw new AssertionError("no owner has answered");
+            },
+            clock::get),
+        stop -> {
+          throw new TrainyardException(failure, "The jobs cannot be read.");
+        },
+        clock::get);
+  }
+}
