@@ -86,6 +86,7 @@ final class QuickSearch {
     field.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
     list.setCellFactory(view -> new SearchResultCell());
     list.setFocusTraversable(false);
+    list.setPlaceholder(LabelFactory.placeholder(texts.get("shell.findNothing")));
     list.setOnMouseClicked(event -> choose());
     list.setPrefHeight(340);
     box.getStyleClass().add("search-panel");
@@ -160,12 +161,18 @@ final class QuickSearch {
         .forEach(run -> searchResult.add(new SearchResult(RunTexts.name(run), run, null, null)));
     ACTIONS.forEach(
         (button, key) -> {
-          if (texts.get(key).toLowerCase(Locale.ROOT).contains(part)) {
+          if (wordsOf(button, key).contains(part)) {
             searchResult.add(new SearchResult(texts.get(key), null, PageName.SERVICES, button));
           }
         });
     list.getItems().setAll(searchResult);
     list.getSelectionModel().selectFirst();
+  }
+
+  /** Its text, and the other words under which people look for it. */
+  private String wordsOf(String button, String key) {
+    return (texts.get(key) + " " + texts.find("computers.words." + button).orElse(""))
+        .toLowerCase(Locale.ROOT);
   }
 
   /**

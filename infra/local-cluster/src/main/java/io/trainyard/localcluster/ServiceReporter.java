@@ -10,6 +10,7 @@ import io.trainyard.localcluster.storage.HomeStorage;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.SupervisorThread;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,11 +96,20 @@ final class ServiceReporter {
     measuredAt = System.nanoTime();
     processorTimes = new HashMap<>();
     usage =
-        services.stream()
-            .filter(service -> service.pid() != null)
-            .map(service -> usage(service, before, available))
+        Stream.concat(
+                services.stream()
+                    .filter(service -> service.pid() != null)
+                    .map(service -> usage(service, before, available)),
+                embeddedStore().stream())
             .toList();
     write();
+  }
+
+  /** It has files, but no process. */
+  private Optional<Usage> embeddedStore() {
+    return Optional.of(folder.data().resolve("store"))
+        .filter(Files::isDirectory)
+        .map(store -> new Usage("storage", null, null, HomeStorage.bytesOf(store)));
   }
 
   private Usage usage(ServiceStatus service, Map<Long, Duration> before, double availableNanos) {

@@ -60,11 +60,11 @@ final class LoadDialog {
         .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
   }
 
-  void show(String name, boolean computer) {
+  void show(String name, String title, boolean computer) {
     selection.changed();
     ofComputer = computer;
     source = client -> computer ? client.loadOfComputer(name) : client.loadOfService(name);
-    dialog.setTitle(texts.get("computers.load.title", name));
+    dialog.setTitle(texts.get("computers.load.title", title));
     dialog.setHeaderText(dialog.getTitle());
     charts.getChildren().clear();
     dialog.show();

@@ -97,7 +97,7 @@ public final class ServicesPage extends Page {
         new ComputersCard(context, localCluster, name -> showLoad(name, /* ofComputer= */ true));
     events = new EventsCard(context);
     storage = new StorageCard(context, localCluster.computer());
-    diagram.setOnClick(name -> showLoad(idOf(name), /* ofComputer= */ false));
+    diagram.setOnClick(name -> showLoad(name, /* ofComputer= */ false));
     diagramCard = new TitledCard(texts.get("services.picture"), diagram);
     diagram.setMinHeight(ClusterDiagram.USE_PREF_SIZE);
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -271,7 +271,7 @@ public final class ServicesPage extends Page {
     if (load == null) {
       load = new LoadDialog(context, node().getScene().getWindow());
     }
-    load.show(name, ofComputer);
+    load.show(ofComputer ? name : idOf(name), name, ofComputer);
   }
 
   private void poll() {

@@ -56,7 +56,7 @@ public final class BackupCommand extends ProcessCommand {
           file
               + " has "
               + QuantityFormat.bytes(Files.size(file))
-              + ". It contains the access token, so keep it private.");
+              + ". It contains all your data, so keep it private.");
     } finally {
       new LocalClusterStartup(console).restart(stopped.likeBefore());
     }

@@ -31,6 +31,8 @@ public final class LoadMeter {
   private LoadMeter(Path folder, LongSupplier processMemory) {
     this.folder = folder;
     this.processMemory = processMemory;
+    // The first answer is 0, and only begins the interval of the next.
+    var unused = system.getCpuLoad();
   }
 
   /** The folder names the disk, and need not exist yet. */

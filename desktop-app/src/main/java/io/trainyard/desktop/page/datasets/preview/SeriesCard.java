@@ -20,6 +20,7 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
+import io.trainyard.desktop.theme.StyleSheets;
 import java.text.Collator;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,6 +67,7 @@ final class SeriesCard extends VBox {
   SeriesCard(UploadPreviewViewModel viewModel, Translations texts, ActiveTheme theme) {
     this.viewModel = viewModel;
     this.texts = texts;
+    getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     keepPartial = new CheckBox(texts.get("datasets.series.keepPartial"));
     keepPartial.setId("keepPartial");
     keepPartial.setOnAction(event -> choose("keepPartial", keepPartial.isSelected() ? "true" : ""));
