@@ -92,7 +92,7 @@ routes:
     summary: Delete unused encoders
     description: >-
       Deletes the weights of the encoders that no run uses, and shows what is stored afterwards. A
-      run that needs them makes the master fetch them again.
+      run that needs them makes the master fetch them again. Uploaded weights stay.
     errors: [CASSANDRA_UNAVAILABLE]
 
   COMPUTERS:
