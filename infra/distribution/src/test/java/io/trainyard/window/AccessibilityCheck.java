@@ -72,6 +72,8 @@ final class AccessibilityCheck {
 
   /** The texts whose contrast is below WCAG 2.1 AA, each with its contrast. */
   static Set<String> lowContrast(Node root) {
+    // Nodes that were added since the last frame have no colours yet.
+    root.applyCss();
     Set<String> found = new TreeSet<>();
     for (Node node : visible(root)) {
       if (node instanceof Text text

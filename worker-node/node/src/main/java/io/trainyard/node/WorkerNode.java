@@ -43,7 +43,7 @@ final class WorkerNode {
   /** Returns once the worker accepts runs. */
   static void start(NodeConfig config, String version, NodeResources nodeResources) {
     NativeRuntime runtime = new NativeRuntime(System.getenv());
-    // A run waits for a worker that starts on demand, and needs only one type of network.
+    // A run waits for a worker that starts on demand.
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(
             config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
@@ -150,15 +150,13 @@ final class WorkerNode {
     Runtime.getRuntime().halt(1);
   }
 
-  /** Requests the API description: a master answers it without asking other services. */
+  /** Requests the small page of the API docs: a master answers it without asking other services. */
   private static void pingMaster(HttpClient http, List<URI> masters) throws Exception {
     Exception last = new IllegalStateException("no master is configured");
     for (URI master : masters) {
       try {
         HttpRequest request =
-            HttpRequest.newBuilder(master.resolve("/openapi.yaml"))
-                .timeout(Duration.ofSeconds(1))
-                .build();
+            HttpRequest.newBuilder(master.resolve("/docs")).timeout(Duration.ofSeconds(1)).build();
         int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
         if (status == HttpURLConnection.HTTP_OK) {
           return;

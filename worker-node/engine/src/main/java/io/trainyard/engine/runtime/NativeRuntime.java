@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.SplittableRandom;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
@@ -65,16 +64,14 @@ public final class NativeRuntime {
   }
 
   /**
-   * Loads the native libraries and trains a small network of each type, so that the JVM compiles
-   * the layers before the first run. Takes a few seconds.
+   * Loads the native libraries and trains an MLP, so that the JVM compiles the layers that all
+   * networks have before the first run.
    *
    * @throws NativesMissingException if the native libraries cannot be loaded
    */
   public NativeReport warmUp() {
     NativeReport report = report();
-    for (ModelType model : ModelType.values()) {
-      warm(model);
-    }
+    warm(ModelType.MLP);
     return report;
   }
 
@@ -84,10 +81,7 @@ public final class NativeRuntime {
     Network network = Network.initialise(NetworkLayout.of(model, shape, 10, defaults), defaults);
     Batch batch = network.newBatch(32);
     while (!batch.isFull()) {
-      // With zeros, the backward pass of a convolution would skip everything.
-      byte[] item = new byte[shape.size()];
-      new SplittableRandom(batch.items()).nextBytes(item);
-      batch.add(item);
+      batch.add(new byte[shape.size()]);
     }
     for (int i = 0; i < WARM_UP_STEPS; i++) {
       network.learn(batch);

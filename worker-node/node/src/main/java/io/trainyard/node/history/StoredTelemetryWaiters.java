@@ -38,6 +38,10 @@ final class StoredTelemetryWaiters {
     return waiter.stored();
   }
 
+  boolean isEmpty() {
+    return waiters.isEmpty();
+  }
+
   /** Completes the futures that are due. Call it when all records read so far are stored. */
   void completeReached(LogReader reader) {
     waiters.removeIf(waiter -> isCompleted(waiter, reader));

@@ -52,6 +52,7 @@ public final class TelemetryArchiver implements AutoCloseable {
   private final StoredTelemetryWaiters waiters = new StoredTelemetryWaiters();
   private final Map<Partition, Long> storedOffsets = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final PendingTelemetry pending = new PendingTelemetry();
   private final Thread thread;
   private Duration retryDelay = FIRST_RETRY_DELAY;
 
@@ -65,8 +66,8 @@ public final class TelemetryArchiver implements AutoCloseable {
       HistoryLogLineFilter lineFilter,
       Predicate<String> removed,
       MeterRegistry meters) {
-    // As many records as fit into the time limit of a write.
-    this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH);
+    // With the pending ones, as many records as fit into the time limit of a write.
+    this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH / 2);
     this.writer = new HistoryWriter(sink, removed);
     this.decoder =
         new TelemetryDecoder(
@@ -122,11 +123,8 @@ public final class TelemetryArchiver implements AutoCloseable {
     reader.assign(PARTITIONS);
     while (!isClosed()) {
       try {
-        store(reader.poll(POLL));
-        measureLag();
-        if (!isClosed()) {
-          PARTITIONS.forEach(p -> storedOffsets.put(p, reader.position(p)));
-          waiters.completeReached(reader);
+        if (pending.add(reader.poll(POLL)) || !waiters.isEmpty()) {
+          storePending();
         }
       } catch (LogException.Interrupted e) {
         LOG.atDebug().log("The copying of telemetry to the history has ended");
@@ -137,6 +135,15 @@ public final class TelemetryArchiver implements AutoCloseable {
       }
     }
     reader.close();
+  }
+
+  private void storePending() {
+    store(pending.take());
+    measureLag();
+    if (!isClosed()) {
+      PARTITIONS.forEach(p -> storedOffsets.put(p, reader.position(p)));
+      waiters.completeReached(reader);
+    }
   }
 
   private void store(List<LogRecord> records) {

@@ -95,7 +95,7 @@ record NodeRouter(
     RouteHandlers handlers = new RouteHandlers(limits);
     new HealthRoutes(services.health(), services.kafka()).addTo(handlers, executors.healthChecks());
     new MetricsRoutes(registry, executors.healthChecks()).addTo(handlers);
-    new DocsRoutes(OpenApiDocument.yaml(servedRoutes, version)).addTo(handlers, router);
+    new DocsRoutes(() -> OpenApiDocument.yaml(servedRoutes, version)).addTo(handlers, router);
     new SseRoutes(
             streams(services),
             executors.healthChecks(),

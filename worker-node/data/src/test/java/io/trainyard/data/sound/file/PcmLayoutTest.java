@@ -2,8 +2,6 @@ package io.trainyard.data.sound.file;
 
 import static io.trainyard.contract.dataset.SoundPreparation.RATE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -65,7 +63,7 @@ class PcmLayoutTest {
       byte[] written = new byte[file.flip().limit()];
       file.get(written);
 
-      assertThat(Tones.decode(written)).containsExactly(tone, within(0.001f));
+      Tones.assertClose(Tones.decode(written), tone, 0.001f);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.data.sound.file;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.SoundPreparation;
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Sine tones of half the full scale, and their files. */
 public final class Tones {
@@ -65,5 +67,16 @@ public final class Tones {
       error = Math.max(error, Math.abs(decoded[i] - tone[i]));
     }
     return error;
+  }
+
+  /** AssertJ's own comparison with a tolerance takes seconds for so many samples. */
+  static void assertClose(float[] actual, float[] expected, float tolerance) {
+    assertThat(actual).hasSameSizeAs(expected);
+    assertThat(
+            IntStream.range(0, actual.length)
+                .mapToDouble(i -> Math.abs(actual[i] - expected[i]))
+                .max()
+                .orElseThrow())
+        .isLessThanOrEqualTo(tolerance);
   }
 }

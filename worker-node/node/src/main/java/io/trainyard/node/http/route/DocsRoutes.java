@@ -3,6 +3,7 @@ package io.trainyard.node.http.route;
 import io.trainyard.contract.api.Route;
 import io.trainyard.node.http.HttpMetrics;
 import io.trainyard.node.http.RouteHandlers;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
@@ -12,6 +13,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the documentation page, which is Swagger UI from its jar, and the OpenAPI document. The
@@ -29,13 +32,15 @@ public final class DocsRoutes {
           + " img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
           + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
-  private final Buffer openApi;
+  private final Supplier<String> openApi;
+  private @Nullable Future<Buffer> written;
   private final Map<String, Asset> assets = new LinkedHashMap<>();
 
   private record Asset(String mediaType, Buffer bytes) {}
 
-  public DocsRoutes(String openApi) {
-    this.openApi = Buffer.buffer(openApi);
+  /** Writing the document takes half a second, so it waits for its first request. */
+  public DocsRoutes(Supplier<String> openApi) {
+    this.openApi = openApi;
     String swagger = WEBJAR + version() + "/";
     assets.put("/docs", new Asset("text/html; charset=utf-8", read(DOCS_FOLDER + "index.html")));
     script("trainyard-docs.js", DOCS_FOLDER);
@@ -67,7 +72,13 @@ public final class DocsRoutes {
   }
 
   private void openApi(RoutingContext routing) {
-    routing.response().putHeader("Content-Type", "application/yaml").end(openApi);
+    if (written == null) {
+      written = routing.vertx().executeBlocking(() -> Buffer.buffer(openApi.get()), false);
+    }
+    written
+        .onSuccess(
+            yaml -> routing.response().putHeader("Content-Type", "application/yaml").end(yaml))
+        .onFailure(routing::fail);
   }
 
   private void send(RoutingContext routing, String path) {
