@@ -79,7 +79,8 @@ final class ConfiguredStores {
             .cassandra()
             .username()
             .map(user -> new CassandraLogin(user, config.cassandra().password().orElse("")))
-            .orElse(null));
+            .orElse(null),
+        JoinedWorkers.include(config));
   }
 
   private static RedisSettings redis(NodeConfig config) {

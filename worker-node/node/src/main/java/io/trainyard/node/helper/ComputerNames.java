@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,10 @@ public final class ComputerNames {
       exchange.put(ExchangeKeys.computerOf(worker), computer.getBytes(StandardCharsets.UTF_8));
       announced = nanoTime;
     }
+  }
+
+  public boolean isThisOneJoined() {
+    return JoinedWorkers.include(worker, computer);
   }
 
   public String of(String workerId) {

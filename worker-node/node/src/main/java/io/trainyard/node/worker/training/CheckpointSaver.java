@@ -37,6 +37,9 @@ final class CheckpointSaver {
   /** Delays the first checkpoint of folds, which is large, until there is something to lose. */
   private static final Duration COST_WITH_FOLDS = Duration.ofMillis(500);
 
+  /** The same over Wi-Fi, where a checkpoint of a short run would hold up its model. */
+  private static final Duration COST_WHEN_JOINED = Duration.ofMillis(1500);
+
   private final AttemptSpec attemptSpec;
   private final ModelProvenance provenance;
   private final EngineTrainingBackend.TrainingResources resources;
@@ -66,7 +69,9 @@ final class CheckpointSaver {
     this.meters = resources.meters();
     this.failures = meters.counter(MetricNames.CHECKPOINTS_FAILED);
     this.onSaved = onSaved;
-    if (provenance.hyperparameters().folds() > 1) {
+    if (resources.computers().isThisOneJoined()) {
+      schedule.assumeCost(COST_WHEN_JOINED);
+    } else if (provenance.hyperparameters().folds() > 1) {
       schedule.assumeCost(COST_WITH_FOLDS);
     }
   }

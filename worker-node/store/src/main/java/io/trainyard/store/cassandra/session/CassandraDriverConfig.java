@@ -36,13 +36,21 @@ final class CassandraDriverConfig {
   /** A frozen node never answers; after this time the driver asks another one. */
   private static final Duration SECOND_NODE_DELAY = Duration.ofMillis(400);
 
+  /**
+   * At 2 Mbit/s, the parts that two workers have in flight take about so long, and each request
+   * queues behind them. Repeating them earlier would only lengthen that queue.
+   */
+  static final Duration SLOW_LINK_DELAY = Duration.ofSeconds(75);
+
   private CassandraDriverConfig() {}
 
   static DriverConfigLoader loader(CassandraSettings settings) {
-    return profiles(common(settings)).build();
+    Duration delay = settings.slowLink() ? SLOW_LINK_DELAY : Duration.ZERO;
+    return profiles(common(settings, delay), delay).build();
   }
 
-  private static ProgrammaticDriverConfigLoaderBuilder common(CassandraSettings settings) {
+  private static ProgrammaticDriverConfigLoaderBuilder common(
+      CassandraSettings settings, Duration delay) {
     return DriverConfigLoader.programmaticBuilder()
         .withString(DefaultDriverOption.SESSION_NAME, "trainyard")
         .withString(DefaultDriverOption.LOAD_BALANCING_LOCAL_DATACENTER, settings.datacenter())
@@ -58,7 +66,7 @@ final class CassandraDriverConfig {
         .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
         .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
         .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(5))
-        .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, Duration.ofSeconds(3))
+        .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, delay.plusSeconds(3))
         // By default the driver collects schema events for a second, which every DDL statement
         // would wait for.
         .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(20))
@@ -79,16 +87,16 @@ final class CassandraDriverConfig {
   }
 
   private static ProgrammaticDriverConfigLoaderBuilder profiles(
-      ProgrammaticDriverConfigLoaderBuilder builder) {
+      ProgrammaticDriverConfigLoaderBuilder builder, Duration delay) {
     builder
         .startProfile(READ)
-        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, READ_TIMEOUT)
+        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, READ_TIMEOUT.plus(delay))
         .startProfile(WRITE)
-        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, WRITE_TIMEOUT)
+        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, WRITE_TIMEOUT.plus(delay))
         .startProfile(SHORT)
         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, SHORT_TIMEOUT);
-    configureSingleNode(builder.startProfile(READ_ONE), READ_TIMEOUT);
-    configureSingleNode(builder.startProfile(WRITE_ONE), WRITE_TIMEOUT);
+    configureSingleNode(builder.startProfile(READ_ONE), READ_TIMEOUT.plus(delay));
+    configureSingleNode(builder.startProfile(WRITE_ONE), WRITE_TIMEOUT.plus(delay));
     return builder.endProfile();
   }
 

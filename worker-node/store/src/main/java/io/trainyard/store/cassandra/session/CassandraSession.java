@@ -40,7 +40,8 @@ public final class CassandraSession implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(CassandraSession.class);
 
   /** Longer than a request to a quorum and then to one node may take together. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+  private static final Duration MAX_WAIT =
+      CassandraDriverConfig.SLOW_LINK_DELAY.multipliedBy(2).plusSeconds(20);
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 

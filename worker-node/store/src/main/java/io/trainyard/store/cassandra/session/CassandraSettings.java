@@ -11,12 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param datacenter the local datacenter, which holds the keyspace
  * @param replicas number of nodes that store each row, at least 1
  * @param login null if Cassandra needs none
+ * @param slowLink whether the nodes may be behind a link of a few Mbit/s
  */
 public record CassandraSettings(
     List<InetSocketAddress> contactPoints,
     String datacenter,
     int replicas,
-    @Nullable CassandraLogin login) {
+    @Nullable CassandraLogin login,
+    boolean slowLink) {
+
+  public CassandraSettings(
+      List<InetSocketAddress> contactPoints,
+      String datacenter,
+      int replicas,
+      @Nullable CassandraLogin login) {
+    this(contactPoints, datacenter, replicas, login, false);
+  }
+
   public CassandraSettings {
     contactPoints = List.copyOf(contactPoints);
     if (contactPoints.isEmpty()) {
