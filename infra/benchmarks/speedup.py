@@ -107,18 +107,30 @@ def compare(computers: list[Computer], options: argparse.Namespace) -> None:
             runs.append(measure(host, case, label, seed + 1))
         return Measurement(median(r.seconds for r in runs), median(r.accuracy for r in runs))
 
-    host.trainyard("up", "--share", "--detach")
-    warm_up(host, "short")
-    # Nothing keeps trials from a computer that has joined. Other cases are timed in turns.
-    search = medians("search", "alone") if "search" in options.cases else Measurement(0)
-    join(host, guests)
-    for case in options.cases:
+    def lift_limits() -> None:
         for computer in computers:
             computer.limit(1)
             computer.connect(None)
-        store_data(host, case)
+
+    def prepare(case: str) -> None:
+        lift_limits()
         warm_up(host, case)
-        alone = search if case == "search" else medians(case, "alone")
+
+    host.trainyard("up", "--share", "--detach")
+    for case in options.cases:
+        store_data(host, case)
+    # Nothing keeps trials from a computer that has joined, and even idle guests slow down a host
+    # with a part of a core. Other cases are timed in turns.
+    early = {}
+    for case in options.cases:
+        if case == "search" or options.cores[0] < 1:
+            prepare(case)
+            early[case] = medians(case, "alone")
+    lift_limits()
+    join(host, guests)
+    for case in options.cases:
+        prepare(case)
+        alone = early.get(case) or medians(case, "alone")
         for link in options.links:
             for guest in guests:
                 guest.connect(LINKS[link])

@@ -24,6 +24,8 @@
   <!-- Repeats "Cannot reconnect"; the master's events name the outage and its end. -->
   <logger name="io.lettuce.core.protocol.ConnectionWatchdog" level="ERROR"/>
   <logger name="com.datastax" level="WARN"/>
+  <!-- On a slow link, a heartbeat queues behind a model, and that is no fault. -->
+  <logger name="com.datastax.oss.driver.internal.core.channel.HeartbeatHandler" level="ERROR"/>
 
   <root level="${TRAINYARD_LOG_LEVEL:-INFO}">
     <appender-ref ref="STDOUT"/>

@@ -28,6 +28,9 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
   /** Of a round; about as much as the speed of a busy computer varies. */
   private static final double SPARE_PART = 0.2;
 
+  /** An owner with less of a batch adds little, but holds up all others when it is late. */
+  private static final double SMALL_SHARE = 0.45;
+
   /** A smaller gain is within the error of the measurements. */
   private static final double LEAST_GAIN = 1.03;
 
@@ -73,19 +76,20 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
 
   /**
    * The owner can use spare time for the following batches, but a helper cannot. So if there are
-   * any, the owner's share ends early.
+   * any, the owner's share ends early. A small share ends earlier still.
    */
   public Division withSpareTime(Plan plan, long left) {
     int iterations = plan.division().iterations();
-    if (plan.workers().size() == 1 || iterations >= left) {
+    double share = (double) plan.division().weights().get(0) / batchSize;
+    double spare = (iterations < left ? SPARE_PART : 0) + Math.max(0, SMALL_SHARE - share);
+    if (plan.workers().size() == 1 || spare == 0) {
       return plan.division();
     }
     List<Pace> workers = new ArrayList<>(plan.workers());
     Pace owner = workers.get(0);
     workers.set(
         0,
-        new Pace(
-            owner.worker(), owner.step(), owner.delay() + SPARE_PART * iterations * plan.step()));
+        new Pace(owner.worker(), owner.step(), owner.delay() + spare * iterations * plan.step()));
     return new Division(iterations, items(workers, iterations));
   }
 

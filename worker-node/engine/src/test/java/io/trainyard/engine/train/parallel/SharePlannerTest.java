@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.engine.train.parallel.SharePlanner.Pace;
 import io.trainyard.engine.train.parallel.SharePlanner.Plan;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,16 @@ class SharePlannerTest {
                 .weights()
                 .get(0))
         .isCloseTo(48, within(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 400, 58", "1, 100, 64", "3, 400, 23", "3, 100, 27"})
+  void anOwnerKeepsMoreSpareTimeTheMoreHelpersWouldWaitForIt(int helpers, int left, int items) {
+    SharePlanner planner = new SharePlanner(128, 0, 0, 20);
+    Plan plan =
+        planner.plan(OWNER, Collections.nCopies(helpers, new Pace("laptop", 10e6, 0)), left, 200);
+
+    assertThat(planner.withSpareTime(plan, left).weights().get(0)).isCloseTo(items, within(2));
   }
 
   private static Plan plan(double fixedPart, Pace owner, Pace... helpers) {
