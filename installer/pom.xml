@@ -35,6 +35,8 @@
     -->
     <runtime.ofSystem/>
     <runtime.modules>java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.attach,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.incubator.vector,jdk.jfr,jdk.localedata,jdk.management,jdk.unsupported,jdk.unsupported.desktop,jdk.zipfs</runtime.modules>
+    <!-- Of the packages for Linux. -->
+    <zstd.level>9</zstd.level>
   </properties>
 
   <dependencyManagement>
@@ -315,6 +317,7 @@
                     <argument>${packages}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${zstd.level}</argument>
                   </arguments>
                 </configuration>
               </execution>

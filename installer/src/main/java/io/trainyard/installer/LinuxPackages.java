@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Makes the Debian package and the portable archive of a filled application image. */
 record LinuxPackages(
-    Path sources, Path image, Path packages, String version, Instant modifiedTime) {
+    Path sources, Path image, Path packages, String version, Instant modifiedTime, int zstdLevel) {
   /**
    * The system packages that native code inside jars needs, because jpackage does not look there:
    * JavaFX, the maths library and Redis. Java also needs a system font to draw text.
@@ -58,7 +58,7 @@ record LinuxPackages(
             "tar",
             "--create",
             "--file=" + archive,
-            "--use-compress-program=zstd -9 -T0",
+            "--use-compress-program=zstd -T0 -" + zstdLevel,
             "--directory=" + image.getParent(),
             "--sort=name",
             "--owner=0",
@@ -77,7 +77,7 @@ record LinuxPackages(
             Map.of(
                 "SOURCE_DATE_EPOCH", Long.toString(modifiedTime.getEpochSecond()),
                 "DPKG_DEB_COMPRESSOR_TYPE", "zstd",
-                "DPKG_DEB_COMPRESSOR_LEVEL", "9"));
+                "DPKG_DEB_COMPRESSOR_LEVEL", Integer.toString(zstdLevel)));
     if (process.start().waitFor() != 0) {
       throw new IOException("This command failed: " + String.join(" ", command));
     }

@@ -76,6 +76,7 @@ class LocalClusterCommandsIT {
     assertThat(processOf(kafka)).isPresent();
 
     rejectsUnauthorizedRequests();
+    upEndsServicesThatAKilledSupervisorLeftBehind();
     assertThat(commandSession.run("down")).isZero();
 
     assertThat(processesOf(home)).isEmpty();
@@ -111,11 +112,10 @@ class LocalClusterCommandsIT {
     assertThat(watcher.out())
         .contains("kafka-1 STOPPING")
         .endsWith("The local cluster has stopped.\n");
+    upShowsTheLogOfAServiceThatCannotStart();
   }
 
-  @Test
-  void upEndsServicesThatAKilledSupervisorLeftBehind() throws Exception {
-    commandSession.run("up", "--services-only", "--detach");
+  private void upEndsServicesThatAKilledSupervisorLeftBehind() throws Exception {
     List<ProcessHandle> services = services();
     long supervisor =
         json(Files.readString(home.resolve("supervisor.json"))).at("/process/pid").asLong();
@@ -150,10 +150,8 @@ class LocalClusterCommandsIT {
     await().atMost(START).until(() -> processesOf(home).isEmpty());
   }
 
-  @Test
-  void upShowsTheLogOfAServiceThatCannotStart() throws Exception {
-    commandSession.run("up", "--services-only", "--detach");
-    commandSession.run("down");
+  /** Needs the data of a stopped cluster. */
+  private void upShowsTheLogOfAServiceThatCannotStart() throws Exception {
     Files.writeString(home.resolve("box-default/data/kafka-1/meta.properties"), "version=99\n");
 
     assertThat(commandSession.run("up", "--services-only", "--detach")).isEqualTo(1);

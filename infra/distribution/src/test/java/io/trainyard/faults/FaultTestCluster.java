@@ -34,11 +34,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.pollinterval.PollInterval;
 import org.jspecify.annotations.Nullable;
 
 /** A local cluster or an embedded mode that fault tests break, with clients that observe it. */
 final class FaultTestCluster implements ObservedCluster {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+  /** Quick at first. A long wait must not take the processor from what it waits for. */
+  static final PollInterval POLLS = (count, last) -> Duration.ofMillis(count < 20 ? 100 : 250);
 
   private static final String FEW_DIGITS = "few-digits";
 
@@ -250,7 +254,7 @@ final class FaultTestCluster implements ObservedCluster {
   RunView awaitRun(String run, Predicate<RunView> condition, Duration timeout) {
     return await("run " + run)
         .atMost(timeout)
-        .pollInterval(Duration.ofMillis(100))
+        .pollInterval(POLLS)
         .ignoreExceptions()
         .until(() -> runs().find(run), condition);
   }

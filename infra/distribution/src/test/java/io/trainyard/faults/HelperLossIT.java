@@ -372,7 +372,7 @@ class HelperLossIT {
     RunView view =
         await("run " + run)
             .atMost(TIMEOUT)
-            .pollInterval(Duration.ofMillis(100))
+            .pollInterval(FaultTestCluster.POLLS)
             .ignoreExceptionsInstanceOf(TrainyardException.class)
             .until(() -> client.runs().find(run), condition.or(now -> now.state().isTerminal()));
     assertThat(view).as("the run has ended too early").matches(condition);

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gathers the metrics of a running epoch, because five writes a second would take a tenth of a core
- * from the training. A log line, which also ends each run, is written at once. For one thread.
+ * Gathers the metrics of a running epoch, because each write takes processor time from the
+ * training. A log line, which also ends each run, is written at once. For one thread.
  */
 final class PendingTelemetry {
   /** About two seconds of a run. */
