@@ -30,7 +30,7 @@ public sealed interface ConnectionState {
    * The cluster stopped answering; the window shows its last known state.
    *
    * @param since time of the last answer
-   * @param why the reason in one sentence
+   * @param why the reason in one sentence; empty while the request is still open
    */
   record Lost(String cluster, Instant since, String why) implements OfCluster {}
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -42,6 +43,9 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   private static final Duration DATASETS_INTERVAL = Duration.ofSeconds(15);
   private static final Duration KAFKA_INTERVAL = Duration.ofSeconds(5);
   private static final Duration SEARCHES_INTERVAL = Duration.ofSeconds(2);
+
+  /** Without a network, a request waits 15 s for each node before it fails. */
+  private static final Duration SILENCE = Duration.ofSeconds(8);
 
   private final ClusterFinder discovery;
   private final Supplier<DesktopSettings> settings;
@@ -227,6 +231,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
 
   private void pollCluster(ClusterAddress at) {
     TrainyardClient now = client();
+    CompletableFuture<Void> silence = reportSilence(at);
     try {
       ClusterView view = now.cluster().view();
       // The first services that end are no fault of a cluster that is stopping.
@@ -254,7 +259,20 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       openStream(now);
     } catch (TrainyardException e) {
       handleFailure(at, e);
+    } finally {
+      silence.cancel(false);
     }
+  }
+
+  /** Until it is cancelled. The end of the poll replaces the state that this shows. */
+  private CompletableFuture<Void> reportSilence(ClusterAddress at) {
+    if (!(lastState instanceof ConnectionState.Connected)) {
+      return new CompletableFuture<>();
+    }
+    ConnectionState lost = new ConnectionState.Lost(at.name(), lastSnapshot.at(), "");
+    return CompletableFuture.runAsync(
+        () -> state.set(lost),
+        CompletableFuture.delayedExecutor(SILENCE.toMillis(), TimeUnit.MILLISECONDS, ui));
   }
 
   private void handleFailure(ClusterAddress at, TrainyardException e) {

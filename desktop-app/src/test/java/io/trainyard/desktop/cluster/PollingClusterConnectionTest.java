@@ -20,13 +20,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the window says while the local cluster stops. */
+/** What the window says while the local cluster stops or is silent. */
 class PollingClusterConnectionTest {
   private static final String NAME = "This computer";
 
@@ -36,6 +37,8 @@ class PollingClusterConnectionTest {
   private final PollingClusterConnection connection =
       new PollingClusterConnection(
           cluster, () -> DesktopSettings.DEFAULTS, Runnable::run, Clock.systemUTC());
+
+  private volatile CompletableFuture<Boolean> network = CompletableFuture.completedFuture(true);
 
   @AfterEach
   void close() {
@@ -93,10 +96,23 @@ class PollingClusterConnectionTest {
     assertThat(states.poll(30, TimeUnit.SECONDS)).isEqualTo(cluster.absence());
   }
 
+  @Test
+  void aSilentClusterIsLostBeforeItsRequestFails() throws Exception {
+    serve("UP");
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+
+    network = new CompletableFuture<>();
+    ConnectionState silent = stateAfterPoll();
+    network.complete(true);
+
+    assertThat(silent).isInstanceOfSatisfying(Lost.class, lost -> assertThat(lost.why()).isEmpty());
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+  }
+
   private void serve(String health) throws IOException {
     ObjectNode view = (ObjectNode) Json.tree(Golden.answer(Route.CLUSTER).orElseThrow());
     view.withObject("/health").put("status", health);
-    master.on("/api/v1/cluster", view);
+    master.onEach("/api/v1/cluster", () -> network.thenApply(back -> view).join());
     for (Route route : List.of(Route.RUNS, Route.DATASETS, Route.SEARCHES, Route.KAFKA_STATUS)) {
       master.on(route.path(), Json.tree(Golden.answer(route).orElseThrow()));
     }

@@ -5,6 +5,7 @@ import io.trainyard.contract.internal.supervisor.ServiceReport.Outage;
 import io.trainyard.contract.internal.supervisor.ServiceReport.Usage;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.localcluster.process.ProcessCounters;
 import io.trainyard.localcluster.process.ProcessMemory;
 import io.trainyard.localcluster.storage.HomeStorage;
 import io.trainyard.localcluster.supervise.ServiceStatus;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ServiceReporter {
   private final LocalClusterFolder folder;
   private final Clock clock;
   private final List<Outage> outages = new ArrayList<>();
-  private Map<Long, Duration> processorTimes = Map.of();
+  private Map<Long, ProcessCounters> counters = Map.of();
   private List<Usage> usage = List.of();
   private long measuredAt = System.nanoTime();
 
@@ -90,16 +90,15 @@ final class ServiceReporter {
   }
 
   void measure(List<ServiceStatus> services) {
-    Map<Long, Duration> before = processorTimes;
-    double available =
-        (double) (System.nanoTime() - measuredAt) * Runtime.getRuntime().availableProcessors();
+    Map<Long, ProcessCounters> before = counters;
+    double seconds = (System.nanoTime() - measuredAt) / 1e9;
     measuredAt = System.nanoTime();
-    processorTimes = new HashMap<>();
+    counters = new HashMap<>();
     usage =
         Stream.concat(
                 services.stream()
                     .filter(service -> service.pid() != null)
-                    .map(service -> usage(service, before, available)),
+                    .map(service -> usage(service, before, seconds)),
                 embeddedStore().stream())
             .toList();
     write();
@@ -109,26 +108,21 @@ final class ServiceReporter {
   private Optional<Usage> embeddedStore() {
     return Optional.of(folder.data().resolve("store"))
         .filter(Files::isDirectory)
-        .map(store -> new Usage("storage", null, null, HomeStorage.bytesOf(store)));
+        .map(store -> new Usage("storage", null, null, HomeStorage.bytesOf(store), null));
   }
 
-  private Usage usage(ServiceStatus service, Map<Long, Duration> before, double availableNanos) {
+  private Usage usage(ServiceStatus service, Map<Long, ProcessCounters> earlier, double seconds) {
     long pid = Objects.requireNonNull(service.pid());
-    Optional<Duration> used =
-        ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration());
-    used.ifPresent(time -> processorTimes.put(pid, time));
+    ProcessCounters before = earlier.getOrDefault(pid, ProcessCounters.AT_START);
+    ProcessCounters now = ProcessCounters.of(pid);
+    counters.put(pid, now);
     OptionalLong memory = ProcessMemory.residentBytes(pid);
     return new Usage(
         service.name(),
-        used.map(
-                time ->
-                    Math.min(
-                        1,
-                        time.minus(before.getOrDefault(pid, Duration.ZERO)).toNanos()
-                            / availableNanos))
-            .orElse(null),
+        now.processorSince(before, seconds),
         memory.isPresent() ? memory.getAsLong() : null,
-        HomeStorage.bytesOf(folder.data().resolve(service.name())));
+        HomeStorage.bytesOf(folder.data().resolve(service.name())),
+        now.bytesPerSecondSince(before, seconds));
   }
 
   private void write() {

@@ -99,6 +99,7 @@ final class LoadDialog {
                     Sample::diskBytes,
                     ofComputer ? 1e-9 : 1e-6),
                 chart("throughput", samples, Sample::throughput, 1),
+                chart("traffic", samples, Sample::bytesPerSecond, 1e-3),
                 chart("latency", samples, Sample::latencyMillis, 1))
             .flatMap(Optional::stream)
             .toList();

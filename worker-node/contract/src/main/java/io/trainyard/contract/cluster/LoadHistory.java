@@ -18,6 +18,8 @@ public record LoadHistory(List<Sample> samples) {
    * @param diskBytes what a service has stored, or what is free on a computer
    * @param throughput per second: requests of the master, and items of a worker or computer
    * @param latencyMillis of the master's requests, of a service's health check, or of a heartbeat
+   * @param bytesPerSecond what Kafka, Cassandra or Redis reads and writes, on the network and the
+   *     disk
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Sample(
@@ -26,5 +28,17 @@ public record LoadHistory(List<Sample> samples) {
       @Nullable Long memoryBytes,
       @Nullable Long diskBytes,
       @Nullable Double throughput,
-      @Nullable Double latencyMillis) {}
+      @Nullable Double latencyMillis,
+      @Nullable Double bytesPerSecond) {
+
+    public Sample(
+        Instant at,
+        @Nullable Double processor,
+        @Nullable Long memoryBytes,
+        @Nullable Long diskBytes,
+        @Nullable Double throughput,
+        @Nullable Double latencyMillis) {
+      this(at, processor, memoryBytes, diskBytes, throughput, latencyMillis, null);
+    }
+  }
 }

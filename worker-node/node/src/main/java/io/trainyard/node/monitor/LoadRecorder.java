@@ -83,7 +83,8 @@ final class LoadRecorder {
               usage.memoryBytes(),
               usage.diskBytes(),
               null,
-              ofKind == null ? null : ofKind.latencyMillis()));
+              ofKind == null ? null : ofKind.latencyMillis(),
+              usage.bytesPerSecond()));
     }
     samples.put(now.health().node(), master(now, before, samples.get(now.health().node())));
     for (WorkerView worker : now.workers()) {

@@ -21,7 +21,7 @@ class LoadRecorderTest {
     Instant then = START.plusSeconds(10);
 
     assertThat(recorder.ofService("kafka-1").samples())
-        .endsWith(new Sample(then, 0.1, 200L, 300L, null, 3.0));
+        .endsWith(new Sample(then, 0.1, 200L, 300L, null, 3.0, 5e3));
     assertThat(recorder.ofService("master-1").samples())
         .endsWith(new Sample(then, 0.25, null, null, 2.0, 5.0));
     assertThat(recorder.ofComputer("laptop").samples())

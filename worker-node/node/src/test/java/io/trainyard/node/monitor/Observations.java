@@ -53,7 +53,7 @@ final class Observations {
         WELL,
         Optional.of(
             new ServiceReport(
-                now, List.of(new ServiceReport.Usage("kafka-1", 0.1, 200L, 300)), outages)),
+                now, List.of(new ServiceReport.Usage("kafka-1", 0.1, 200L, 300, 5e3)), outages)),
         2 * second,
         10.0 * second);
   }

@@ -18,7 +18,11 @@ public record ServiceReport(Instant at, List<Usage> services, List<Outage> outag
 
   /** The processor is a share of all cores. */
   public record Usage(
-      String service, @Nullable Double processor, @Nullable Long memoryBytes, long diskBytes) {}
+      String service,
+      @Nullable Double processor,
+      @Nullable Long memoryBytes,
+      long diskBytes,
+      @Nullable Double bytesPerSecond) {}
 
   /** A process has ended unasked. */
   public record Outage(String service, Instant ended, @Nullable Instant back) {}

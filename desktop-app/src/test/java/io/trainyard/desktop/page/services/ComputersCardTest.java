@@ -1,0 +1,119 @@
+package io.trainyard.desktop.page.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.ComputerList;
+import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ComputersCardTest {
+  private final FakeWindow window = new FakeWindow();
+  private final TestMaster master = new TestMaster();
+  private final FakeConnection connection = new FakeConnection(master.client());
+
+  @TempDir Path folder;
+
+  @AfterEach
+  void close() {
+    master.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "IDLE, NO_RUN, Waits for a run.",
+    "IDLE, NO_GAIN, It would make no active run faster just now.",
+    "LOST, , Does not answer. It helps again when it is back."
+  })
+  void saysWhyAComputerIsIdleAndWhatItHasContributed(
+      String state, @Nullable String reason, String sentence) throws Exception {
+    Node laptop = cardWith(state, reason).lookup("#computer-laptop");
+
+    assertThat(laptop.lookupAll(".label"))
+        .extracting(label -> ((Label) label).getText())
+        .contains(sentence)
+        .anyMatch(text -> text.contains("limited to 2") && text.contains("30 Mbit/s"))
+        .anyMatch(text -> text.startsWith("Has helped with 3 runs"));
+  }
+
+  @Test
+  void offersToLimitOnlyThisComputerAndSharesNothingUnasked() throws Exception {
+    ComputersCard card = cardWith("IDLE", "NO_RUN");
+
+    assertThat(card.lookup("#computer-desk #limit-cores").getParent().isVisible()).isTrue();
+    assertThat(card.lookup("#computer-laptop #limit-cores").getParent().isVisible()).isFalse();
+    assertThat(
+            Stream.of("#add-computer", "#join-cluster", "#stop-sharing", "#leave-cluster")
+                .filter(id -> card.lookup(id).isVisible()))
+        .containsExactly("#add-computer", "#join-cluster");
+  }
+
+  @Test
+  void showsNoOldStateWhileTheClusterIsLost() throws Exception {
+    ComputersCard card = cardWith("HELPING", null);
+    assertThat(card.lookupAll(".service-node")).hasSize(2);
+
+    connection.setState(new ConnectionState.Lost("test", Instant.EPOCH, ""));
+
+    assertThat(
+            WindowThread.get(
+                () -> {
+                  card.showButtons();
+                  return card.lookupAll(".service-node");
+                }))
+        .isEmpty();
+  }
+
+  private ComputersCard cardWith(String state, @Nullable String reason) throws Exception {
+    master.on(
+        Route.COMPUTERS.path(),
+        new ComputerList(
+            List.of(computer("desk", "IDLE", "NO_RUN"), computer("laptop", state, reason))));
+    LocalClusterControl control = new LocalClusterControl(TrainyardHome.open(folder), Map.of());
+    WindowThread.start();
+    return WindowThread.get(
+        () -> {
+          ComputersCard card =
+              new ComputersCard(window.context(connection, folder), control, name -> {});
+          card.poll();
+          window.tasks().doAll();
+          return card;
+        });
+  }
+
+  private static ComputerView computer(String name, String state, @Nullable String reason) {
+    return new ComputerView(
+        name,
+        name.equals("desk"),
+        state,
+        null,
+        reason,
+        4,
+        2,
+        8_000_000_000L,
+        20.0,
+        30.0,
+        List.of(),
+        3,
+        90);
+  }
+}

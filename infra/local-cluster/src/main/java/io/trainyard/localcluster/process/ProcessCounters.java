@@ -1,0 +1,53 @@
+package io.trainyard.localcluster.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a process has used since its start; null where the system does not tell.
+ *
+ * @param bytes read and written, from and to files and sockets
+ */
+public record ProcessCounters(@Nullable Long processorNanos, @Nullable Long bytes) {
+  public static final ProcessCounters AT_START = new ProcessCounters(0L, 0L);
+
+  public static ProcessCounters of(long pid) {
+    return new ProcessCounters(
+        ProcessHandle.of(pid)
+            .flatMap(process -> process.info().totalCpuDuration())
+            .map(Duration::toNanos)
+            .orElse(null),
+        bytesOf(pid));
+  }
+
+  private static @Nullable Long bytesOf(long pid) {
+    try {
+      return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()
+          .filter(line -> line.matches("[rw]char: .*"))
+          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+          .sum();
+    } catch (IOException e) {
+      // Not Linux, or the process has ended.
+      return null;
+    }
+  }
+
+  /** The share of all cores since an earlier reading. */
+  public @Nullable Double processorSince(ProcessCounters before, double seconds) {
+    Double nanos = rate(before.processorNanos, processorNanos, seconds);
+    return nanos == null
+        ? null
+        : Math.min(1, nanos / 1e9 / Runtime.getRuntime().availableProcessors());
+  }
+
+  public @Nullable Double bytesPerSecondSince(ProcessCounters before, double seconds) {
+    return rate(before.bytes, bytes, seconds);
+  }
+
+  private static @Nullable Double rate(@Nullable Long before, @Nullable Long now, double seconds) {
+    return before == null || now == null ? null : (now - before) / seconds;
+  }
+}
