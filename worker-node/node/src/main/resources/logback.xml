@@ -26,6 +26,8 @@
   <logger name="com.datastax" level="WARN"/>
   <!-- On a slow link, a heartbeat queues behind a model, and that is no fault. -->
   <logger name="com.datastax.oss.driver.internal.core.channel.HeartbeatHandler" level="ERROR"/>
+  <!-- On Windows, it warns of unknown keep-alive options at each attempt to reach Redis. -->
+  <logger name="io.netty.bootstrap.Bootstrap" level="ERROR"/>
 
   <root level="${TRAINYARD_LOG_LEVEL:-INFO}">
     <appender-ref ref="STDOUT"/>

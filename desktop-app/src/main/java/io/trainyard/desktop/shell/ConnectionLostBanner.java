@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.PageContext;
@@ -11,13 +12,19 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** A warning above a page that its data is old, and how old. */
-record ConnectionLostBanner(PageContext context) {
+record ConnectionLostBanner(PageContext context, LocalComputer local) {
   private static final Insets AROUND = new Insets(12, 24, 0, 24);
 
   List<Node> nodes(ConnectionState state) {
     Translations texts = context.texts();
     if (state instanceof ConnectionState.Lost lost) {
       String age = texts.formats().ago(lost.since(), context.clock().instant());
+      if (context.usesLocalCluster() && local.topology().isJoined()) {
+        return box(
+            StatusTone.WARNING,
+            texts.get("shell.lost.title", texts.get("computers.lost.host"), age),
+            texts.get("computers.lost.means"));
+      }
       return box(
           StatusTone.WARNING,
           texts.get("shell.lost.title", subject(lost.cluster()), age),

@@ -100,7 +100,7 @@ final class WindowContent implements Navigation, AutoCloseable {
         new WelcomePanel(
             context, session.localCluster(), session.compose(), this::openPageAfterStart);
     waiting = new ClusterNotAnsweringPanel(context, this::startContainers);
-    lostBanner = new ConnectionLostBanner(context);
+    lostBanner = new ConnectionLostBanner(context, session.localCluster().computer());
     notifier = new RunEndNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
     waitingAction = new WaitingAction(session.connection(), () -> startLocal(StartIntent.HOME));

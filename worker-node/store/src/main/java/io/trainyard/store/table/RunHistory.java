@@ -6,6 +6,7 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,6 +96,8 @@ public record RunHistory(HistoryTable table) implements MetricStore {
     List<LogLine> lines = new ArrayList<>();
     newestFirst.forEach(json -> lines.add(StoredJson.read(json, LogLine.class)));
     Collections.reverse(lines);
+    // The table orders them by sequence, which each helper counts for itself.
+    lines.sort(Comparator.comparingInt(HistoryTable::attemptOf).thenComparing(LogLine::at));
     return lines;
   }
 

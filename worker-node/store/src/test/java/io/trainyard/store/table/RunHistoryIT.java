@@ -137,6 +137,24 @@ class RunHistoryIT {
   }
 
   @Test
+  void putsTheLinesOfAHelperBetweenThoseOfTheOwnerByTheirTime() {
+    List<LogLine> lines =
+        List.of(
+            lineOf("owner", 1, 10),
+            lineOf("owner", 5, 20),
+            lineOf("helper", 2, 30),
+            lineOf("owner", 6, 40));
+    history.appendLogs(lines).join();
+
+    assertThat(history.logs(run, 10).lines()).isEqualTo(lines);
+  }
+
+  private LogLine lineOf(String node, long sequence, long second) {
+    return new LogLine(
+        node, run, 1, sequence, "INFO", "run", "line", Instant.ofEpochSecond(second));
+  }
+
+  @Test
   void skipsLogLinesThatBelongToNoRun() {
     history.appendLogs(List.of(line(null, null, 1), line(run, null, 7))).join();
 
