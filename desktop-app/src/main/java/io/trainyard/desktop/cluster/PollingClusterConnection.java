@@ -231,9 +231,9 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
 
   private void pollCluster(ClusterAddress at) {
     TrainyardClient now = client();
-    CompletableFuture<Void> silence = reportSilence(at);
+
     try {
-      ClusterView view = now.cluster().view();
+      ClusterView view = viewOf(at);
       // The first services that end are no fault of a cluster that is stopping.
       if (view.health().status() != Health.State.UP && discovery.isStopping(settings.get())) {
         clusterStopped(new ConnectionState.Stopping(at.name()));
@@ -259,6 +259,13 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       openStream(now);
     } catch (TrainyardException e) {
       handleFailure(at, e);
+    }
+  }
+
+  private ClusterView viewOf(ClusterAddress at) {
+    CompletableFuture<Void> silence = reportSilence(at);
+    try {
+      return client().cluster().view();
     } finally {
       silence.cancel(false);
     }

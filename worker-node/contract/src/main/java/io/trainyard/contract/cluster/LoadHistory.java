@@ -18,7 +18,7 @@ public record LoadHistory(List<Sample> samples) {
    * @param diskBytes what a service has stored, or what is free on a computer
    * @param throughput per second: requests of the master, and items of a worker or computer
    * @param latencyMillis of the master's requests, of a service's health check, or of a heartbeat
-   * @param bytesPerSecond what Kafka, Cassandra or Redis reads and writes, on the network and the
+   * @param bytesPerSecond what a service other than a node reads and writes, on the network and the
    *     disk
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

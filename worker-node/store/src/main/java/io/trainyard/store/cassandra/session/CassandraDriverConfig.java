@@ -44,8 +44,13 @@ final class CassandraDriverConfig {
 
   private CassandraDriverConfig() {}
 
+  /** With several replicas, it would also delay the fallback from a frozen node. */
+  static Duration linkDelay(CassandraSettings settings) {
+    return settings.slowLink() && settings.replicas() == 1 ? SLOW_LINK_DELAY : Duration.ZERO;
+  }
+
   static DriverConfigLoader loader(CassandraSettings settings) {
-    Duration delay = settings.slowLink() ? SLOW_LINK_DELAY : Duration.ZERO;
+    Duration delay = linkDelay(settings);
     return profiles(common(settings, delay), delay).build();
   }
 
@@ -94,7 +99,7 @@ final class CassandraDriverConfig {
         .startProfile(WRITE)
         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, WRITE_TIMEOUT.plus(delay))
         .startProfile(SHORT)
-        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, SHORT_TIMEOUT);
+        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, SHORT_TIMEOUT.plus(delay));
     configureSingleNode(builder.startProfile(READ_ONE), READ_TIMEOUT.plus(delay));
     configureSingleNode(builder.startProfile(WRITE_ONE), WRITE_TIMEOUT.plus(delay));
     return builder.endProfile();

@@ -56,7 +56,7 @@ public final class CassandraFailures {
     if (cause instanceof TrainyardException known) {
       return known;
     }
-    if (isUnavailable(cause)) {
+    if (isUnavailable(cause) || cause instanceof TimeoutException) {
       return new TrainyardException(
           ErrorCode.CASSANDRA_UNAVAILABLE,
           "Cassandra did not answer (" + cause.getClass().getSimpleName() + "). Try again.",

@@ -43,6 +43,9 @@ public final class CassandraSession implements AutoCloseable {
   private static final Duration MAX_WAIT =
       CassandraDriverConfig.SLOW_LINK_DELAY.multipliedBy(2).plusSeconds(20);
 
+  /** The driver limits only each page. */
+  private static final Duration ALL_PAGES_TIMEOUT = Duration.ofSeconds(20);
+
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -230,7 +233,11 @@ public final class CassandraSession implements AutoCloseable {
   private CompletionStage<List<Row>> fetchRows(Statement<?> statement, String profile) {
     return session
         .executeAsync(statement.setExecutionProfileName(profile))
-        .thenCompose(page -> fetchRemaining(page, new ArrayList<>()));
+        .thenCompose(page -> fetchRemaining(page, new ArrayList<>()))
+        .toCompletableFuture()
+        .orTimeout(
+            ALL_PAGES_TIMEOUT.plus(CassandraDriverConfig.linkDelay(settings)).toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   private static CompletionStage<List<Row>> fetchRemaining(AsyncResultSet page, List<Row> rows) {
