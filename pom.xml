@@ -112,7 +112,6 @@
     <tokenizers.version>0.29.0</tokenizers.version>
     <!-- Newer than the tokenizers, which it only helps to load: it fixes CVE-2025-0851. -->
     <djl-api.version>0.31.1</djl-api.version>
-    <xgboost.version>3.4.0</xgboost.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.12</nullaway.version>

@@ -343,8 +343,6 @@
         <!-- ONNX Runtime needs 14.40 or later. inside.json names the version, too. -->
         <vc.package>vc14_runtime-14.51.36247-habf1de7_41</vc.package>
         <vc.sha256>4e4cb599cdc41bf2109d1464c127b5bcbddf548ce3e322e612afb691338b48f8</vc.sha256>
-        <vcomp.package>vcomp14-14.51.36247-habf1de7_41</vcomp.package>
-        <vcomp.sha256>731e043390c9457299484d39e427221fc868a9249540a498a5a4f6456c7744d1</vcomp.sha256>
       </properties>
       <dependencies>
         <!-- The native libraries for Windows, which a build on Linux lacks. -->
@@ -455,33 +453,6 @@
                 </goals>
                 <configuration>
                   <url>${project.baseUri}target/windows/visual-cpp/info-${vc.package}.tar.zst</url>
-                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
-                  <skipCache>true</skipCache>
-                  <unpack>true</unpack>
-                </configuration>
-              </execution>
-              <execution>
-                <id>vcomp</id>
-                <phase>generate-resources</phase>
-                <goals>
-                  <goal>wget</goal>
-                </goals>
-                <configuration>
-                  <url>${conda.channel}/win-64/${vcomp.package}.conda</url>
-                  <sha256>${vcomp.sha256}</sha256>
-                  <outputFileName>vcomp.zip</outputFileName>
-                  <outputDirectory>${windows}/visual-cpp</outputDirectory>
-                  <unpack>true</unpack>
-                </configuration>
-              </execution>
-              <execution>
-                <id>vcomp-files</id>
-                <phase>generate-resources</phase>
-                <goals>
-                  <goal>wget</goal>
-                </goals>
-                <configuration>
-                  <url>${project.baseUri}target/windows/visual-cpp/pkg-${vcomp.package}.tar.zst</url>
                   <outputDirectory>${windows}/visual-cpp</outputDirectory>
                   <skipCache>true</skipCache>
                   <unpack>true</unpack>

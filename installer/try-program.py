@@ -71,8 +71,8 @@ def write_rows():
 
 def doctor():
     report = trainyard("doctor")
-    for line in ("XGBoost loads", "ONNX Runtime and the tokenizers load"):
-        check(line in report, f'the doctor does not say "{line}"')
+    line = "ONNX Runtime and the tokenizers load"
+    check(line in report, f'the doctor does not say "{line}"')
 
 
 def table():

@@ -86,8 +86,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      # The build starts a cluster once, for the class archives. XGBoost needs libomp.
-      - run: brew install valkey libomp
+      # The build starts a cluster once, for the class archives.
+      - run: brew install valkey
       - run: ./mvnw --batch-mode --no-transfer-progress -Pinstaller -Dmaven.test.skip=true package
       - name: Install
         run: |

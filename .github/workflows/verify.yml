@@ -34,7 +34,7 @@ jobs:
           cache: maven
       # What the README tells users of a Mac to install, besides the JDK.
       - if: runner.os == 'macOS'
-        run: brew install valkey libomp
+        run: brew install valkey
       - run: ./mvnw --batch-mode --no-transfer-progress -Plint verify
       - name: Test the clients and models of released versions
         if: matrix.java == 17

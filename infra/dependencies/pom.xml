@@ -461,23 +461,6 @@
         <artifactId>api</artifactId>
         <version>${djl-api.version}</version>
       </dependency>
-      <!-- Its Scala classes, for which it needs a compiler, are not used. -->
-      <dependency>
-        <groupId>ml.dmlc</groupId>
-        <artifactId>xgboost4j_2.12</artifactId>
-        <version>${xgboost.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>jcl-over-slf4j</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>

@@ -6,7 +6,6 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.encoder.EncoderUnavailableException;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.trees.XgBoost;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +19,7 @@ final class TrainedWeights {
   private TrainedWeights() {}
 
   public static void main(String[] arguments) {
-    XgBoost.whyUnavailable()
-        .or(EncoderUnavailableException::tryLibraries)
+    EncoderUnavailableException.tryLibraries()
         .ifPresent(
             failure -> {
               throw new IllegalStateException(failure.text());

@@ -109,16 +109,6 @@
       <groupId>ai.djl.huggingface</groupId>
       <artifactId>tokenizers</artifactId>
     </dependency>
-    <dependency>
-      <groupId>ml.dmlc</groupId>
-      <artifactId>xgboost4j_2.12</artifactId>
-    </dependency>
-    <!-- XGBoost logs through Commons Logging. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jcl-over-slf4j</artifactId>
-      <scope>runtime</scope>
-    </dependency>
   </dependencies>
 
   <profiles>

@@ -13,9 +13,9 @@ import java.util.List;
  * @param visualCpp Microsoft's libraries and their licence
  */
 record WindowsImage(Path root, Path visualCpp) {
-  /** What the JDK, ONNX Runtime and XGBoost import. The rest is a part of Windows 10. */
+  /** What the JDK and ONNX Runtime import. The rest is a part of Windows 10. */
   private static final List<String> LIBRARIES =
-      List.of("vcruntime140", "vcruntime140_1", "msvcp140", "msvcp140_1", "vcomp140");
+      List.of("vcruntime140", "vcruntime140_1", "msvcp140", "msvcp140_1");
 
   void adapt() throws IOException {
     // java.exe loads the libraries beside it, and those of a JDK can be too old for ONNX Runtime.

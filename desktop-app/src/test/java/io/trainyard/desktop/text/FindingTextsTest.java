@@ -62,7 +62,7 @@ class FindingTextsTest {
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
       case OVERFITTING_TAGS -> of("im Mittel 99 %, das der anderen aber nur 74 %", 99, 74);
       case TAG_MISSED -> of("„red“ bei keinem seiner 25 Elemente", "red", 25);
-      case WITHOUT_TREES -> of("weil der Worker XGBoost nicht laden konnte");
+      case WITHOUT_TREES -> of("weil der Worker keine Bäume erzeugen konnte");
       case FORECAST_NO_BETTER -> of("Die Prognose ist nicht besser");
       case FORECAST_BARELY_BETTER -> of("Die Prognose ist nicht eindeutig besser");
       case FORECAST_SHORT_HISTORY -> of("nur 200 Schritte. Mit 728", 200, 728);

@@ -35,7 +35,7 @@ class DoctorIT {
         .doesNotContain("FAILS");
     assertThat(doctor.exitCode()).isZero();
     assertThat(found(report, "Maths")).startsWith("The maths library loads");
-    assertThat(found(report, "Trees")).isEqualTo("XGBoost loads");
+    assertThat(found(report, "Trees")).isEqualTo("Trees need no native library");
     assertThat(found(report, "Encoders")).isEqualTo("ONNX Runtime and the tokenizers load");
     assertThat(folder.resolve("home").toFile().list())
         .as("files that the checks leave")

@@ -46,18 +46,9 @@ record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
     JsonNode report = Json.tree(trial.lastLine().getBytes(StandardCharsets.UTF_8));
     return List.of(
         loaded(report.path("maths")),
-        trees(report.path("trees")),
+        // Scripts may look for this finding in `doctor --json`.
+        DoctorFinding.ok(TREES, "Trees need no native library"),
         encoders(report.path("encoders")));
-  }
-
-  private static DoctorFinding trees(JsonNode failure) {
-    return failure.isMissingNode()
-        ? DoctorFinding.ok(TREES, "XGBoost loads")
-        : DoctorFinding.warning(
-            TREES,
-            "Tables get no trees, because XGBoost does not load: "
-                + failure.path("reason").asText(),
-            failure.path("remedy").textValue());
   }
 
   /** Photos, texts and sounds take an encoder by default, so their runs would fail. */

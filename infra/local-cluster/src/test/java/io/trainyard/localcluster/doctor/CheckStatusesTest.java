@@ -217,15 +217,14 @@ class CheckStatusesTest {
   }
 
   @Test
-  void warnsWithoutTreesAndFailsWithoutEncoders() throws IOException {
-    String report =
-        "{'maths':{},'trees':{'reason':'a','remedy':'brew install libomp'},'encoders':{'reason':'b'}}";
+  void failsWithoutEncoders() throws IOException {
+    String report = "{'maths':{},'encoders':{'reason':'b'}}";
 
     assertThat(NativeLibrariesCheck.judge(new Outcome(0, report.replace('\'', '"')), SOMEWHERE))
         .extracting(DoctorFinding::check, DoctorFinding::status, DoctorFinding::remedy)
         .containsExactly(
             tuple("Maths", CheckStatus.OK, null),
-            tuple("Trees", CheckStatus.WARNING, "brew install libomp"),
+            tuple("Trees", CheckStatus.OK, null),
             tuple("Encoders", CheckStatus.FAILS, null));
   }
 

@@ -41,7 +41,7 @@ public enum FindingCode {
    * out). It stands before the estimate, too, and only in an assessment.
    */
   LABEL_GIVEN_AWAY,
-  /** The worker could not load the library that grows trees. */
+  /** A worker of version 0.4 or older could not load the library with which it grows trees. */
   WITHOUT_TREES,
   /** In its backtests, a forecast was off by at least as much as its baseline. */
   FORECAST_NO_BETTER,

@@ -78,9 +78,6 @@ final class Findings {
   List<Finding> list() throws IOException {
     boolean guesses = onlyGuesses();
     List<Finding> found = new ArrayList<>();
-    if (training.lacksTrees()) {
-      found.add(FindingCode.WITHOUT_TREES.with(Remedy.cloneWith(Map.of())));
-    }
     if (guesses) {
       rateTooHigh().ifPresent(found::add);
       found.add(

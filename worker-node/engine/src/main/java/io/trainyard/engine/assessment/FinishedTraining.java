@@ -42,11 +42,6 @@ public record FinishedTraining(
     return job.layout().target().judge(provenance().labels(), provenance().calibration());
   }
 
-  /** Whether the run was to have trees, but has none. */
-  boolean lacksTrees() {
-    return job.hyperparameters().trees() && model.trees().get(0).byKind().isEmpty();
-  }
-
   boolean hasFolds() {
     return model.networks().size() > 1;
   }

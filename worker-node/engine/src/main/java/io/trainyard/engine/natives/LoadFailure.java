@@ -1,6 +1,5 @@
 package io.trainyard.engine.natives;
 
-import io.trainyard.contract.internal.converter.InstallCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,8 +28,6 @@ public record LoadFailure(String reason, @Nullable String remedy) {
     String message = String.valueOf(error.getMessage()).strip().replaceAll("\\s+", " ");
     if (message.contains(DLL_MISSING)) {
       return NO_REDISTRIBUTABLE;
-    } else if (message.matches(".*\\blibg?omp\\b.*")) {
-      return new LoadFailure("OpenMP is missing", InstallCommand.ofOpenMp());
     }
     return new LoadFailure(
         message + "; the folder to which it is unpacked must be writable and allow execution",

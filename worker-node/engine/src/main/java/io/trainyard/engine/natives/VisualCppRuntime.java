@@ -14,7 +14,7 @@ import org.bytedeco.javacpp.presets.javacpp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The DLLs that XGBoost and ONNX Runtime need, and that Windows itself lacks. Thread-safe. */
+/** The DLLs that ONNX Runtime needs, and that Windows itself lacks. Thread-safe. */
 public final class VisualCppRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(VisualCppRuntime.class);
   private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");

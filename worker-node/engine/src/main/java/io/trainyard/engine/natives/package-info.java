@@ -1,4 +1,4 @@
-/** What XGBoost and ONNX Runtime need from the system, and what to say if they do not load. */
+/** What the encoders' libraries need from the system, and what to say if they do not load. */
 @NullMarked
 package io.trainyard.engine.natives;
 

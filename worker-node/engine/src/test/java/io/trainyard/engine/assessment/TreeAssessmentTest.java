@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
-import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.model.ModelFile;
-import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.trees.AddedTrees;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -162,29 +159,6 @@ class TreeAssessmentTest {
       return file.toByteArray();
     } finally {
       before.install().close();
-    }
-  }
-
-  @Test
-  void aRunThatWasToHaveTreesSaysThatItHasNone() throws IOException {
-    try (AssessedTraining run =
-        steps().with(Map.of("trees", true)).train(TreeAssessmentTest::withDrawnTest)) {
-      FinishedTraining with = run.training();
-      TrainedModel alone = with.model().withTrees(List.of(AddedTrees.NONE));
-      var answers = with.heldOut().stream().map(one -> one.withMembers(one.answer(), List.of()));
-      FinishedTraining without =
-          new FinishedTraining(alone, with.job(), answers.toList(), () -> {});
-
-      assertThat(
-              Assessor.assess(without, new ValidationCurve(), DataChanges.NONE)
-                  .orElseThrow()
-                  .assessment()
-                  .findings())
-          .extracting(Finding::code)
-          .startsWith("WITHOUT_TREES");
-      assertThat(run.assessment().findings())
-          .extracting(Finding::code)
-          .doesNotContain("WITHOUT_TREES");
     }
   }
 }

@@ -131,7 +131,7 @@ class TreeExportTest {
         folder.resolve("Classify.java"), readme.substring(start, readme.indexOf("```", start)));
     Files.writeString(folder.resolve("new.csv"), "shop,length\nd,3\n");
 
-    String printed = ExampleRuns.java(folder, "^(?!.*(trainyard|xgboost))", "model.zip", "new.csv");
+    String printed = ExampleRuns.java(folder, "^(?!.*trainyard)", "model.zip", "new.csv");
 
     ExampleRuns.assertAnswer(printed, model.predictNumbers(List.of(row("d", 3)))[0], model);
   }

@@ -23,11 +23,6 @@ public final class InstallCommand {
     return ofFfmpeg(System.getProperty("os.name"), osRelease());
   }
 
-  /** On Linux and macOS. */
-  public static String ofOpenMp() {
-    return choose(osRelease(), "libgomp1", "libgomp", "gcc-libs", "libomp");
-  }
-
   /** What the control center needs on Linux. */
   public static String ofWindowLibraries() {
     return choose(

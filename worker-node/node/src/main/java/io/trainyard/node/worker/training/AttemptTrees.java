@@ -1,12 +1,10 @@
 package io.trainyard.node.worker.training;
 
-import io.trainyard.engine.natives.LoadFailure;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.blend.TreeBlend;
 import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.trees.Trees;
-import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
 import io.trainyard.node.helper.TreeJobs;
@@ -15,7 +13,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -55,9 +52,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
 
   /** Lets helpers grow trees while this worker trains. To be called every few seconds. */
   void offer() {
-    if (shared
-        && System.nanoTime() - offered >= BETWEEN_OFFERS
-        && XgBoost.whyUnavailable().isEmpty()) {
+    if (shared && System.nanoTime() - offered >= BETWEEN_OFFERS) {
       jobs.offer(this, ledger);
       offered = System.nanoTime();
     }
@@ -68,12 +63,6 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
    */
   void grow() {
     if (!job.hyperparameters().trees()) {
-      return;
-    }
-    Optional<LoadFailure> obstacle = XgBoost.whyUnavailable();
-    if (obstacle.isPresent()) {
-      reporter.warn(
-          "the network stays without trees: XGBoost cannot be loaded: " + obstacle.get().text());
       return;
     }
     reporter.info("grows boosted trees and a random forest");

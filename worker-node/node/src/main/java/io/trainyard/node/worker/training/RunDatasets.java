@@ -11,7 +11,6 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.train.folds.FoldLearner;
-import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.loading.LoadProgressListener;
 import io.trainyard.node.dataset.loading.LoadedDataset;
@@ -61,7 +60,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     JobBoard board = board(run.runId(), run.attempt());
     List<JobHelp> kinds = new ArrayList<>(List.of(encodingHelp(run)));
     // Trees come before folds, whose networks must cross the link.
-    if (run.spec().hyperparameters().trees() && XgBoost.whyUnavailable().isEmpty()) {
+    if (run.spec().hyperparameters().trees()) {
       Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
       kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
     }
