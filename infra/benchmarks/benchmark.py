@@ -8,7 +8,7 @@ from time import perf_counter
 import torch
 
 import process
-from dataset import read_export
+from dataset import Dataset, read_export
 from networks import MODELS, Layout, flop_per_item
 from peak import peak_gflops
 from training import Settings, fastest_threads, train
@@ -30,19 +30,22 @@ def parse_arguments() -> Namespace:
     commands = parser.add_subparsers(dest="command", required=True)
     peak = commands.add_parser("peak", help="measure the peak of the matrix product")
     peak.add_argument("--cores", type=positive, required=True)
-    training = commands.add_parser("train", help="train and test one network")
-    training.add_argument("export", type=Path, help="a file of `trainyard export` with a dataset")
-    training.add_argument("model", choices=MODELS)
-    training.add_argument("--units", type=numbers, required=True, help="such as 512,256")
-    training.add_argument("--filters", type=numbers, default=(), help="of a CNN, such as 32,64")
-    training.add_argument("--threads", type=numbers, default=(1,), help="of several, the fastest")
-    training.add_argument("--epochs", type=positive, default=1)
-    training.add_argument("--steps", type=positive, help="the most batches in an epoch")
-    training.add_argument("--batch-size", type=positive, default=128)
-    training.add_argument("--learning-rate", type=float, default=0.001)
-    training.add_argument("--seed", type=int, default=42)
+    network = ArgumentParser(add_help=False)
+    network.add_argument("export", type=Path, help="a file of `trainyard export` with a dataset")
+    network.add_argument("model", choices=MODELS)
+    network.add_argument("--units", type=numbers, required=True, help="such as 512,256")
+    network.add_argument("--filters", type=numbers, default=(), help="of a CNN, such as 32,64")
+    network.add_argument("--epochs", type=positive, default=1)
+    network.add_argument("--steps", type=positive, help="the most batches in an epoch")
+    network.add_argument("--batch-size", type=positive, default=128)
+    network.add_argument("--learning-rate", type=float, default=0.001)
+    network.add_argument("--seed", type=int, default=42)
+    trials = commands.add_parser("threads", parents=[network], help="find the fastest threads")
+    trials.add_argument("--among", type=numbers, required=True, help="such as 1,2,4")
+    training = commands.add_parser("train", parents=[network], help="train and test one network")
+    training.add_argument("--threads", type=positive, default=1)
     arguments = parser.parse_args()
-    if arguments.command == "train" and (arguments.model == "cnn") != bool(arguments.filters):
+    if arguments.command != "peak" and (arguments.model == "cnn") != bool(arguments.filters):
         parser.error("a CNN needs --filters, and other models have none")
     return arguments
 
@@ -54,11 +57,7 @@ def measure_peak(arguments: Namespace) -> dict[str, object]:
     }
 
 
-def measure_training(arguments: Namespace) -> dict[str, object]:
-    torch.set_num_threads(arguments.threads[0])
-    start = perf_counter()
-    data = read_export(arguments.export)
-    reading_seconds = perf_counter() - start
+def describe(arguments: Namespace, data: Dataset) -> tuple[Layout, Settings]:
     layout = Layout(
         arguments.model, data.rows, data.columns, data.classes, arguments.units, arguments.filters
     )
@@ -69,17 +68,28 @@ def measure_training(arguments: Namespace) -> dict[str, object]:
         arguments.seed,
         arguments.steps,
     )
-    threads = fastest_threads(list(arguments.threads), data.training, layout, settings)
-    torch.set_num_threads(threads)
+    return layout, settings
+
+
+def measure_threads(arguments: Namespace) -> dict[str, object]:
+    data = read_export(arguments.export)
+    layout, settings = describe(arguments, data)
+    return {"threads": fastest_threads(list(arguments.among), data.training, layout, settings)}
+
+
+def measure_training(arguments: Namespace) -> dict[str, object]:
+    torch.set_num_threads(arguments.threads)
     start = perf_counter()
+    data = read_export(arguments.export)
+    layout, settings = describe(arguments, data)
     result = train(data, layout, settings)
     return {
         "version": torch.__version__.partition("+")[0],
-        "threads": threads,
+        "threads": arguments.threads,
         "imagesPerSecond": result.images_per_second,
         "accuracy": result.accuracy,
         "testSeconds": result.test_seconds,
-        "runSeconds": reading_seconds + perf_counter() - start,
+        "runSeconds": perf_counter() - start,
         "parameters": result.parameters,
         "flopPerItem": flop_per_item(layout),
     }
@@ -90,8 +100,8 @@ def main() -> None:
     if arguments.end_with_input:
         process.end_with_input()
     process.tune()
-    measure = measure_peak if arguments.command == "peak" else measure_training
-    print(json.dumps(measure(arguments)))
+    commands = {"peak": measure_peak, "threads": measure_threads, "train": measure_training}
+    print(json.dumps(commands[arguments.command](arguments)))
 
 
 if __name__ == "__main__":

@@ -80,8 +80,6 @@ def train(dataset: Dataset, layout: Layout, settings: Settings) -> Result:
 
 def fastest_threads(candidates: list[int], split: Split, layout: Layout, settings: Settings) -> int:
     """Finds out in short trials with which of these numbers of threads a network learns fastest."""
-    if len(candidates) == 1:
-        return candidates[0]
     learner = Learner(layout, settings)
 
     def speed(threads: int) -> float:

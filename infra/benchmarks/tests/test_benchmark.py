@@ -26,6 +26,14 @@ def test_prints_the_fields_that_the_bench_reads(stripes: Path) -> None:
     }
 
 
+def test_prints_the_fastest_number_of_threads(stripes: Path) -> None:
+    arguments = ["threads", "--among=1,2", str(stripes), "mlp", "--units", "16"]
+
+    output = subprocess.check_output([*PROGRAM, *arguments], timeout=TIMEOUT_SECONDS)
+
+    assert json.loads(output) in ({"threads": 1}, {"threads": 2})
+
+
 def test_ends_when_its_input_is_closed(stripes: Path) -> None:
     endless = ["train", str(stripes), "mlp", "--units", "16", "--epochs", "1000000000"]
 

@@ -84,7 +84,11 @@ public final class BenchCommand extends ClusterCommand {
     output.notice("Measuring the peak of the matrix product ...");
     MatrixPeak peak = program.measurePeak(Machine.here().cores());
     try (BenchSession session = BenchSession.open(context, json)) {
-      PeerBenchReport report = new PeerBenchmark(session, program, types, quick).run(peak);
+      IdleWorker idleWorker =
+          new IdleWorker(
+              session.reader(), output.console().home(), context.cluster().runsEmbedded());
+      PeerBenchReport report =
+          new PeerBenchmark(session, program, idleWorker, quick).run(types, peak);
       output.printResult(json, report, report.lines(output.style()));
       return ExitCode.OK;
     }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs a program whose error stream goes to a file. */
+/** Runs a Python program whose error stream goes to a file. */
 final class LoggedCommand {
   private LoggedCommand() {}
 
@@ -19,7 +19,10 @@ final class LoggedCommand {
    */
   static String run(List<String> command, Path log) throws IOException, InterruptedException {
     Files.createDirectories(log.resolveSibling(""));
-    Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
+    ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
+    // Else each start would compile PyTorch's sources again, which no user waits for.
+    builder.environment().remove("PYTHONDONTWRITEBYTECODE");
+    Process process = builder.start();
     try {
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
       int exitCode = process.waitFor();

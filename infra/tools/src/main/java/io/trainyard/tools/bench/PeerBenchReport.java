@@ -10,6 +10,7 @@ import java.util.Locale;
 /**
  * The output of {@code bench --peer --json}: Trainyard compared with PyTorch.
  *
+ * @param turns of how many the figures are the medians
  * @param peer name and version of the other program
  * @param models a comparison for each model type: first the default run, then each number of
  *     workers
@@ -19,6 +20,7 @@ record PeerBenchReport(
     BenchReport.Cluster cluster,
     String dataset,
     boolean quick,
+    int turns,
     String peer,
     MatrixPeak peak,
     List<PeerComparison> models) {
@@ -30,14 +32,13 @@ record PeerBenchReport(
     List<String> lines = new ArrayList<>(heading());
     lines.addAll(List.of("", "Training, in images/s of the fastest epoch:"));
     lines.addAll(trainingTable().lines(style));
-    lines.addAll(List.of("", "The whole run, with loading, validation and test:"));
-    lines.addAll(runTable().lines(style));
+    lines.addAll(runTimes(style));
     lines.addAll(List.of("", "Testing all test images:"));
     lines.addAll(testTable().lines(style));
     lines.add("");
     lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds first, then of times.");
     lines.add("The first row of a model is the default run, in which a worker uses all cores.");
-    lines.add("PyTorch has its fastest number of threads. Its run leaves out the start of Python.");
+    lines.add("PyTorch has its fastest number of threads.");
     lines.add("OF PEAK is the share of the peak of all cores that Trainyard reaches.");
     return lines;
   }
@@ -51,7 +52,8 @@ record PeerBenchReport(
         "Cluster: master, workers: %s; Trainyard %s"
             .formatted(cluster.workers(), cluster.version()),
         "Peer:    " + peer,
-        "Dataset: " + dataset + (quick ? "; one epoch per training" : ""));
+        "Dataset: " + dataset + (quick ? "; one epoch per training" : ""),
+        "Turns:   " + turns + (turns > 1 ? ", of which each figure is the median" : ""));
   }
 
   private Table trainingTable() {
@@ -80,17 +82,33 @@ record PeerBenchReport(
     return table;
   }
 
-  private Table runTable() {
-    Table table = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
+  /** A first run stands only beside a time that also includes a start. */
+  private List<String> runTimes(Style style) {
+    Table first = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
+    Table later = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
     for (PeerComparison row : models) {
+      PeerComparison.FirstRun firstRun = row.firstRun();
+      double peerSeconds = firstRun == null ? row.matched().runSeconds() : firstRun.peerSeconds();
+      Table table = firstRun == null ? later : first;
       table.row(
           row.model().name().toLowerCase(Locale.ROOT),
           Integer.toString(row.workers()),
           twoDecimals(row.runSeconds()) + " s",
-          twoDecimals(row.matched().runSeconds()) + " s",
-          twoDecimals(row.runSeconds() / row.matched().runSeconds()));
+          twoDecimals(peerSeconds) + " s",
+          twoDecimals(row.runSeconds() / peerSeconds));
     }
-    return table;
+    List<String> lines = new ArrayList<>(List.of(""));
+    if (models.stream().anyMatch(row -> row.firstRun() != null)) {
+      lines.add("The whole first run, with the start of a new worker and of Python:");
+      lines.addAll(first.lines(style));
+    } else {
+      lines.add("No first run was measured: that needs the embedded mode, with no other work.");
+    }
+    if (models.stream().anyMatch(row -> row.firstRun() == null)) {
+      lines.addAll(List.of("", "The whole run on running workers, without the start of Python:"));
+      lines.addAll(later.lines(style));
+    }
+    return lines;
   }
 
   private Table testTable() {

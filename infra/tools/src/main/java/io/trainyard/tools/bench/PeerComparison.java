@@ -1,13 +1,11 @@
 package io.trainyard.tools.bench;
 
 import io.trainyard.contract.run.ModelType;
-import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A training by Trainyard beside those with PyTorch. The components that begin with "peer" are of
- * PyTorch's fastest training.
+ * A training by Trainyard beside that with PyTorch, in the medians of {@link PeerTurns}. The
+ * components that begin with "peer" are PyTorch's.
  *
  * @param workers how many workers of Trainyard trained together
  * @param imagesPerSecond speed of the fastest epoch
@@ -18,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param testSeconds for one pass over the test split
  * @param peakShare of the {@link MatrixPeak} that Trainyard reaches, 0 to 1; null for a CNN
  * @param runSeconds from the submission to the end of the run
- * @param matched PyTorch's fastest training
+ * @param matched PyTorch's training with its fastest number of threads
+ * @param firstRun null unless this is a default run that started its worker in every turn
  */
 record PeerComparison(
     ModelType model,
@@ -33,7 +32,17 @@ record PeerComparison(
     double testSeconds,
     double runSeconds,
     @Nullable Double peakShare,
-    Matched matched) {
+    Matched matched,
+    @Nullable FirstRun firstRun) {
+
+  /**
+   * A default run on a new worker.
+   *
+   * @param seconds from the submission to the end of the run, with the start of the worker
+   * @param peerSeconds of PyTorch's whole process, with the start of Python
+   * @param ratio Trainyard's time divided by PyTorch's: above 1, it is slower
+   */
+  record FirstRun(double seconds, double peerSeconds, double ratio) {}
 
   /** A training by Trainyard; the components are those of {@link PeerComparison}. */
   record ClusterTraining(
@@ -66,34 +75,6 @@ record PeerComparison(
           peer.runSeconds(),
           training.imagesPerSecond() / peer.imagesPerSecond(),
           training.testSeconds() / peer.testSeconds());
-    }
-  }
-
-  /** The trainings of one model type. The first of the cluster is its default run. */
-  record Trainings(ModelType model, List<ClusterTraining> cluster, List<PeerRun> peer) {
-    List<PeerComparison> compare(MatrixPeak peak) {
-      return cluster.stream().map(training -> compare(training, peak)).toList();
-    }
-
-    private PeerComparison compare(ClusterTraining training, MatrixPeak peak) {
-      PeerRun fastest =
-          peer.stream().max(Comparator.comparingDouble(PeerRun::imagesPerSecond)).orElseThrow();
-      double speed = training.imagesPerSecond();
-      Long flop = fastest.flopPerItem();
-      return new PeerComparison(
-          model,
-          training.workers(),
-          speed,
-          fastest.imagesPerSecond(),
-          speed / fastest.imagesPerSecond(),
-          training.accuracy(),
-          fastest.accuracy(),
-          fastest.threads(),
-          speed / cluster.get(0).imagesPerSecond(),
-          training.testSeconds(),
-          training.runSeconds(),
-          flop == null ? null : peak.share(flop * speed),
-          Matched.of(training, fastest));
     }
   }
 }

@@ -67,16 +67,37 @@ record PeerProgram(String python, Path script, Path log) {
   }
 
   /**
+   * Finds the fastest of these numbers of threads in short trials. They also leave Python's
+   * bytecode and the dataset in the caches, for the timed trainings.
+   */
+  int fastestThreads(Path dataset, ModelType model, Hyperparameters settings, List<Integer> threads)
+      throws InterruptedException {
+    List<String> command = List.of("threads", "--among=" + list(threads));
+    return runNetwork(command, dataset, model, settings, Fastest.class).threads();
+  }
+
+  record Fastest(int threads) {}
+
+  /**
    * Trains and tests one network.
    *
    * @param dataset an export that contains one dataset
-   * @param threads numbers of threads, of which short trials choose the fastest
    */
-  PeerRun train(Path dataset, ModelType model, Hyperparameters settings, List<Integer> threads)
+  PeerRun train(Path dataset, ModelType model, Hyperparameters settings, int threads)
       throws InterruptedException {
-    List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("train", dataset.toString(), model.name().toLowerCase(Locale.ROOT)));
-    arguments.add("--threads=" + list(threads));
+    List<String> command = List.of("train", "--threads=" + threads);
+    return runNetwork(command, dataset, model, settings, PeerRun.class);
+  }
+
+  private <T> T runNetwork(
+      List<String> command,
+      Path dataset,
+      ModelType model,
+      Hyperparameters settings,
+      Class<T> result)
+      throws InterruptedException {
+    List<String> arguments = new ArrayList<>(command);
+    arguments.addAll(List.of(dataset.toString(), model.name().toLowerCase(Locale.ROOT)));
     arguments.add("--epochs=" + settings.epochs());
     arguments.add("--batch-size=" + settings.batchSize());
     arguments.add("--learning-rate=" + settings.learningRate());
@@ -86,7 +107,7 @@ record PeerProgram(String python, Path script, Path log) {
       arguments.add("--filters=" + list(settings.get(HyperparameterCatalog.FILTERS, model)));
     }
     try {
-      return run(arguments, PeerRun.class);
+      return run(arguments, result);
     } catch (IOException e) {
       throw new LocalClusterException(
           "PyTorch could not train the %s: %s".formatted(model, e.getMessage()), e);

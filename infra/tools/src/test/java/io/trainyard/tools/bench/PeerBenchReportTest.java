@@ -8,7 +8,7 @@ import io.trainyard.cli.text.Style;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
-import io.trainyard.tools.bench.PeerComparison.Trainings;
+import io.trainyard.tools.bench.PeerTurns.Turn;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,20 +19,23 @@ class PeerBenchReportTest {
       List.of(
           new ClusterTraining(1, 12_000, 0.9787, 0.3, 20),
           new ClusterTraining(2, 18_000, 0.9786, 0.25, 12));
-  private static final PeerRun ONE_THREAD =
-      new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 16, 500, 2_000_000L);
   private static final PeerRun TWO_THREADS =
       new PeerRun("2.13.0", 2, 15_000, 0.9782, 0.125, 16, 500, 2_000_000L);
 
-  private static PeerBenchReport report(ModelType model, PeerRun... peer) {
+  private static PeerBenchReport report(ModelType model, PeerRun peer) {
+    return report(model, new Turn(CLUSTER, false, peer, 25));
+  }
+
+  private static PeerBenchReport report(ModelType model, Turn turn) {
     return new PeerBenchReport(
         new Machine(2, "Quick 9", "17.0.1"),
         new BenchReport.Cluster("1.0", 2, 2, 0),
         "mnist",
         false,
+        3,
         "PyTorch 2.13.0",
         PEAK,
-        new Trainings(model, CLUSTER, List.of(peer)).compare(PEAK));
+        new PeerTurns(model, List.of(turn, turn, turn)).compare(PEAK));
   }
 
   private static JsonNode json(String text) throws IOException {
@@ -47,17 +50,19 @@ class PeerBenchReportTest {
   }
 
   @Test
-  void pyTorchAlsoTriesHalfOfTheCores() {
-    assertThat(PeerBenchmark.threadCounts(2)).containsExactly(2);
-    assertThat(PeerBenchmark.threadCounts(12)).containsExactly(2, 4, 6, 8, 12);
+  void pyTorchAlsoTriesOneThreadAndHalfOfTheCores() {
+    assertThat(PeerBenchmark.threadCounts(1)).containsExactly(1);
+    assertThat(PeerBenchmark.threadCounts(2)).containsExactly(1, 2);
+    assertThat(PeerBenchmark.threadCounts(12)).containsExactly(1, 2, 4, 6, 8, 12);
   }
 
   @Test
   void jsonComparesTheDefaultRunWithTheFastestPyTorch() throws IOException {
-    JsonNode report = json(Json.text(report(ModelType.MLP, ONE_THREAD, TWO_THREADS)));
+    JsonNode report = json(Json.text(report(ModelType.MLP, TWO_THREADS)));
 
     assertThat(report.get("peak"))
         .isEqualTo(json("{\"oneThreadGflops\": 50.0, \"allThreadsGflops\": 100.0}"));
+    assertThat(report.get("turns").asInt()).isEqualTo(3);
     assertThat(report.get("models")).hasSize(2);
     assertThat(report.get("models").get(0))
         .isEqualTo(
@@ -65,7 +70,7 @@ class PeerBenchReportTest {
                 """
                 {"model": "MLP", "workers": 1, "imagesPerSecond": 12000.0, "speedup": 1.0,
                  "accuracy": 0.9787, "testSeconds": 0.3, "runSeconds": 20.0, "peakShare": 0.24, "ratio": 0.8,
-                 "peerImagesPerSecond": 15000.0, "peerAccuracy": 0.9782, "peerThreads": 2,
+                 "peerImagesPerSecond": 15000.0, "peerAccuracy": 0.9782, "peerThreads": 2, "firstRun": null,
                  "matched": {"threads": 2, "imagesPerSecond": 15000.0, "accuracy": 0.9782,
                              "testSeconds": 0.125, "runSeconds": 16.0, "ratio": 0.8, "testRatio": %s}}
                 """
@@ -74,13 +79,16 @@ class PeerBenchReportTest {
 
   @Test
   void textShowsSpeedsTestTimesAndTheirRatios() {
-    assertThat(report(ModelType.MLP, ONE_THREAD, TWO_THREADS).lines(Style.PLAIN))
+    assertThat(report(ModelType.MLP, TWO_THREADS).lines(Style.PLAIN))
         .map(line -> line.replaceAll(" +", " "))
         .containsSubsequence(
             "Peak: 50 GFLOPS on one core and 100 on all, in a product of float32 matrices",
             "Peer: PyTorch 2.13.0",
+            "Turns: 3, of which each figure is the median",
             "mlp 1 12,000 1.00 24 % 15,000 2 0.80",
             "mlp 2 18,000 1.50 36 % 15,000 2 1.20",
+            "No first run was measured: that needs the embedded mode, with no other work.",
+            "The whole run on running workers, without the start of Python:",
             "mlp 1 20.00 s 16.00 s 1.25",
             "mlp 2 12.00 s 16.00 s 0.75",
             "mlp 1 0.30 s 97.87 % 0.13 s 97.82 % 2.40",
@@ -88,13 +96,26 @@ class PeerBenchReportTest {
   }
 
   @Test
-  void severalWorkersAreComparedWithOneThreadIfThatIsFastest() {
-    PeerRun slower = new PeerRun("2.13.0", 2, 9_000, 0.9782, 0.1, 16, 500, 2_000_000L);
+  void textComparesAFirstRunOnlyWithTheWholeProcessOfPython() {
+    Turn turn = new Turn(CLUSTER.subList(0, 1), true, TWO_THREADS, 25);
 
-    PeerComparison two = report(ModelType.MLP, ONE_THREAD, slower).models().get(1);
+    assertThat(report(ModelType.MLP, turn).lines(Style.PLAIN))
+        .map(line -> line.replaceAll(" +", " "))
+        .containsSubsequence(
+            "The whole first run, with the start of a new worker and of Python:",
+            "mlp 1 20.00 s 25.00 s 0.80")
+        .noneMatch(line -> line.contains("16.00 s") || line.contains("running workers"));
+  }
 
-    assertThat(two.peerThreads()).isEqualTo(1);
-    assertThat(two.matched().ratio()).isEqualTo(1.8);
+  @Test
+  void jsonHasThePeersTimeWithAndWithoutTheStartOfPython() throws IOException {
+    Turn turn = new Turn(CLUSTER, true, TWO_THREADS, 25);
+
+    JsonNode row = json(Json.text(report(ModelType.MLP, turn))).at("/models/0");
+
+    assertThat(row.get("firstRun"))
+        .isEqualTo(json("{\"seconds\": 20.0, \"peerSeconds\": 25.0, \"ratio\": 0.8}"));
+    assertThat(row.at("/matched/runSeconds").asDouble()).isEqualTo(16);
   }
 
   @Test

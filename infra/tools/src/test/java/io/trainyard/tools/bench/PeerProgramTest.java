@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell stands in for Python")
 class PeerProgramTest {
+  private static final Hyperparameters SETTINGS = new Hyperparameters(4, 64, 0.003, 7);
+
   @TempDir Path clone;
   private final List<String> notices = new ArrayList<>();
 
@@ -37,8 +39,7 @@ class PeerProgramTest {
   }
 
   private static PeerRun trainCnn(PeerProgram program) throws InterruptedException {
-    Hyperparameters settings = new Hyperparameters(4, 64, 0.003, 7);
-    return program.train(Path.of("mnist.zip"), ModelType.CNN, settings, List.of(2, 4));
+    return program.train(Path.of("mnist.zip"), ModelType.CNN, SETTINGS, 4);
   }
 
   @Test
@@ -57,9 +58,27 @@ class PeerProgramTest {
     assertThat(run).isEqualTo(new PeerRun("2.13.0", 4, 2950.5, 0.98, 0.85, 9.5, 225_034, null));
     assertThat(program.log())
         .hasContent(
-            "--end-with-input train mnist.zip cnn --threads=2,4 --epochs=4 --batch-size=64"
+            "--end-with-input train --threads=4 mnist.zip cnn --epochs=4 --batch-size=64"
                 + " --learning-rate=0.003 --seed=7 --units=128 --filters=32,64");
     assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void findsTheFastestThreadsInAProcessOfItsOwn() throws Exception {
+    PeerProgram program = program("echo \"$@\" >&2; echo '{\"threads\": 2}'");
+
+    int threads =
+        program.fastestThreads(Path.of("mnist.zip"), ModelType.MLP, SETTINGS, List.of(1, 2));
+
+    assertThat(threads).isEqualTo(2);
+    assertThat(program.log()).content().contains("threads --among=1,2 mnist.zip mlp");
+  }
+
+  @Test
+  void letsPythonCacheItsBytecode() throws Exception {
+    PeerProgram program = program("echo ${PYTHONDONTWRITEBYTECODE-unset} >&2; exit 1");
+
+    assertThatThrownBy(() -> trainCnn(program)).hasMessageContaining(": unset;");
   }
 
   @Test

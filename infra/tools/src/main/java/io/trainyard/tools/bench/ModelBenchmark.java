@@ -1,0 +1,114 @@
+package io.trainyard.tools.bench;
+
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
+import io.trainyard.tools.bench.PeerTurns.Turn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Trains one model type with Trainyard and with PyTorch, turn by turn. For one thread. */
+final class ModelBenchmark {
+  /**
+   * What all turns have in common.
+   *
+   * @param request of a default run
+   * @param export contains the dataset of the request
+   * @param workers how many ran when the bench began
+   * @param threads the numbers of threads that PyTorch tries
+   */
+  record Plan(TaskRequest request, Path export, int workers, List<Integer> threads) {}
+
+  private record Finished(RunView run, ClusterTraining training) {}
+
+  private final BenchSession session;
+  private final PeerProgram peer;
+  private final IdleWorker idleWorker;
+  private final Plan plan;
+  private final ModelType model;
+  private final String name;
+  private @Nullable Integer peerThreads;
+
+  ModelBenchmark(
+      BenchSession session, PeerProgram peer, IdleWorker idleWorker, Plan plan, ModelType model) {
+    this.session = session;
+    this.peer = peer;
+    this.idleWorker = idleWorker;
+    this.plan = plan;
+    this.model = model;
+    this.name = model.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The default run, on a new worker if possible; more and more workers; PyTorch. */
+  Turn takeTurn() throws IOException, InterruptedException {
+    session.reader().awaitFreeWorkers(plan.workers());
+    Optional<String> whyNotNew = idleWorker.end();
+    whyNotNew.ifPresent(why -> session.notice("This is no first run, because " + why + "."));
+    Finished first = trainWithCluster(null);
+    List<ClusterTraining> trainings = new ArrayList<>(List.of(first.training()));
+    for (int count : PeerBenchmark.countsAboveOne(plan.workers())) {
+      trainings.add(trainWithCluster(count).training());
+    }
+    session.reader().awaitFreeWorkers(plan.workers());
+    int threads = fastestThreads(first.run());
+    session.notice("Training %s with PyTorch, threads: %d ...".formatted(name, threads));
+    long start = session.nanos().getAsLong();
+    PeerRun peerRun = peer.train(plan.export(), model, first.run().hyperparameters(), threads);
+    double processSeconds = (session.nanos().getAsLong() - start) / 1e9;
+    requireSameSize(first.run(), peerRun);
+    return new Turn(trainings, whyNotNew.isEmpty(), peerRun, processSeconds);
+  }
+
+  /**
+   * @param count of workers; null for the default, which is one worker on all cores
+   */
+  private Finished trainWithCluster(@Nullable Integer count) throws InterruptedException {
+    String howMany = count == null ? "default" : "workers: " + count;
+    session.notice("Training %s with Trainyard, %s ...".formatted(name, howMany));
+    session.reader().awaitFreeWorkers(plan.workers());
+    String title = "bench " + name + ", " + howMany;
+    TaskRequest request = plan.request().withWorkers(count).withName(title);
+    try (BenchRun benchRun = session.submit(model, request)) {
+      RunView run = benchRun.awaitEnd();
+      RunResult result = ClusterBenchmark.result(run);
+      Instant end = Objects.requireNonNull(run.endedAt());
+      return new Finished(
+          run,
+          new ClusterTraining(
+              Objects.requireNonNullElse(run.workers(), 1),
+              benchRun.timings().bestImagesPerSecond(),
+              result.testAccuracy(),
+              result.seconds().test(),
+              Duration.between(run.submittedAt(), end).toMillis() / 1e3));
+    }
+  }
+
+  private int fastestThreads(RunView like) throws InterruptedException {
+    if (peerThreads == null) {
+      session.notice("Finding PyTorch's fastest number of threads for %s ...".formatted(name));
+      peerThreads =
+          peer.fastestThreads(plan.export(), model, like.hyperparameters(), plan.threads());
+    }
+    return peerThreads;
+  }
+
+  private void requireSameSize(RunView run, PeerRun peerRun) {
+    long parameters = ClusterBenchmark.result(run).parameters();
+    if (peerRun.parameters() != parameters) {
+      throw new LocalClusterException(
+          "The %s has %d parameters in the cluster and %d in PyTorch: run the bench of the cluster's version."
+              .formatted(model, parameters, peerRun.parameters()));
+    }
+  }
+}
