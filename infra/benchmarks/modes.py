@@ -1,29 +1,23 @@
 """Compares the embedded mode with the local cluster, on the same data and in one run. Needs Linux.
 
-It measures the embedded mode, moves the data into a cluster, and measures that.
+It measures the embedded mode, moves the data into a cluster, and measures that. The Python
+that runs it needs pandas and CatBoost.
 """
 
 import argparse
 import json
 import os
-import random
 import statistics
-import subprocess
 import tempfile
 import time
 from pathlib import Path
 from typing import Any
 
-ROWS = 1000
-COLUMNS = 30
-ROUNDS = 3
+import verdict
+from program import trainyard
+
 SECONDS_UNTIL_IDLE = 120
 SECONDS_OF_IDLE = 30
-
-
-def trainyard(*arguments: str | Path) -> str:
-    program = os.environ.get("TRAINYARD", "trainyard")
-    return subprocess.run([program, *arguments], check=True, stdout=subprocess.PIPE).stdout.decode()
 
 
 def seconds(*commands: list[str | Path]) -> float:
@@ -31,23 +25,6 @@ def seconds(*commands: list[str | Path]) -> float:
     for command in commands:
         trainyard(*command)
     return time.monotonic() - start
-
-
-def write_table(file: Path, seed: int) -> Path:
-    """Each seed gives another dataset, so that every training stores its own."""
-    generator = random.Random(seed)
-    lines = [",".join([*(f"x{column}" for column in range(COLUMNS)), "label"])]
-    for _ in range(ROWS):
-        row = [round(generator.gauss(0, 1), 3) for _ in range(COLUMNS)]
-        label = "yes" if row[0] * row[1] + row[2] + generator.gauss(0, 0.5) > 0 else "no"
-        lines.append(",".join([*map(str, row), label]))
-    file.write_text("\n".join(lines) + "\n")
-    return file
-
-
-def train(folder: Path) -> list[str | Path]:
-    seed = random.randrange(10**9)
-    return ["train", write_table(folder / f"table-{seed}.csv", seed), "--label", "label", "--yes"]
 
 
 def from_stopped(*commands: list[str | Path]) -> float:
@@ -82,43 +59,52 @@ def speeds(report: dict[str, Any]) -> dict[str, float]:
 
 
 def measure(home: Path, tables: Path, with_speeds: bool) -> dict[str, float]:
-    # The first start writes class archives when it stops.
-    trainyard(*train(tables))
-    figures = {
-        "stopped to the list of models: s": statistics.median(
-            from_stopped(["start"], ["model", "list"]) for _ in range(ROUNDS)
-        ),
-        "stopped to the verdict: s": statistics.median(
-            from_stopped(train(tables)) for _ in range(ROUNDS)
-        ),
-        "running to the verdict: s": seconds(train(tables)),
-    } | idle(home)
+    figures = verdict.measure(tables)
+    figures["stopped to the list of models: s"] = statistics.median(
+        from_stopped(["start"], ["model", "list"]) for _ in range(verdict.TURNS)
+    )
+    # The idle figures are those after work.
+    verdict.trainyard_seconds(verdict.write_table(tables))
+    figures |= idle(home)
     return figures | (speeds(json.loads(trainyard("bench", "--json"))) if with_speeds else {})
 
 
 def report(embedded: dict[str, float], cluster: dict[str, float]) -> list[str]:
     return [f"{'':40}{'embedded':>10}{'cluster':>10}{'ratio':>8}"] + [
-        f"{name:40}{value:10.1f}{cluster[name]:10.1f}{value / cluster[name]:8.2f}"
+        f"{name:40}{value:10.2f}{cluster[name]:10.2f}{value / cluster[name]:8.2f}"
         for name, value in embedded.items()
     ]
+
+
+def compare_modes(home: Path, tables: Path, with_speeds: bool) -> list[str]:
+    embedded = measure(home, tables, with_speeds)
+    print(embedded, flush=True)
+    print(f"moved into a cluster in {seconds(['up', '--detach']):.0f} s", flush=True)
+    return report(embedded, measure(home, tables, with_speeds))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--home", type=Path, help="a home of the embedded mode; its data is moved")
     parser.add_argument("--no-speeds", action="store_true", help="leave out the runs on MNIST")
+    parser.add_argument(
+        "--only-verdict",
+        action="store_true",
+        help="only the times to the verdict beside CatBoost's, in the embedded mode; moves no data",
+    )
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
         home = (options.home or Path(scratch, "home")).resolve()
         os.environ["TRAINYARD_HOME"] = str(home)
         try:
-            embedded = measure(home, Path(scratch), not options.no_speeds)
-            print(embedded, flush=True)
-            print(f"moved into a cluster in {seconds(['up', '--detach']):.0f} s", flush=True)
-            cluster = measure(home, Path(scratch), not options.no_speeds)
+            if options.only_verdict:
+                figures = verdict.measure(Path(scratch))
+                lines = [f"{name:40}{value:10.2f}" for name, value in figures.items()]
+            else:
+                lines = compare_modes(home, Path(scratch), not options.no_speeds)
         finally:
             trainyard("down")
-    print(*report(embedded, cluster), sep="\n")
+    print(*lines, sep="\n")
 
 
 if __name__ == "__main__":
