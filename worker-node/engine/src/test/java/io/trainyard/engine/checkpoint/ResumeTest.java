@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An interrupted training ends with the same parameters and reports as an uninterrupted one. */
@@ -59,6 +60,15 @@ class ResumeTest {
   void resumesInTheMiddleOfAnEpochAndAgainInTheNext(ModelType model, boolean streamed)
       throws IOException {
     assertSame(model, streamed, before(5), before(PER_EPOCH + 3));
+  }
+
+  /** Only large layers are split among threads. */
+  @ParameterizedTest
+  @EnumSource(ModelType.class)
+  void resumesANetworkOfTheDefaultSize(ModelType model) throws IOException {
+    TrainingJob job = job(model, false, new Hyperparameters(2, 32, 0.001, 5));
+
+    assertSame(job, uninterrupted(job), before(5), before(PER_EPOCH + 1), before(PER_EPOCH + 3));
   }
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
@@ -150,7 +160,8 @@ class ResumeTest {
 
     assertThat(hash(resumed)).isEqualTo(bits);
     assertThat(crashed.reports()).isEqualTo(whole.reports());
-    assertThat(resumed.hyperparameters()).isEqualTo(new Hyperparameters(2, 32, 0.004, 5));
+    assertThat(resumed.hyperparameters())
+        .isEqualTo(new Hyperparameters(2, 32, 0.004, 5, smallLayers(model)));
     assertThat(whole.steered()).extracting(s -> s.iteration()).containsExactly(4L, 9L, 12L);
   }
 
@@ -162,7 +173,7 @@ class ResumeTest {
     TrainingJob two =
         TrainingJob.of(
             three.layout(),
-            new Hyperparameters(2, 32, 0.001, 5),
+            three.hyperparameters().withEpochs(2),
             three.training(),
             three.validation(),
             three.test());
@@ -210,8 +221,12 @@ class ResumeTest {
   private void assertSame(
       ModelType model, boolean streamed, RecordedRun.StopCondition... stopConditions)
       throws IOException {
-    TrainingJob job = job(model, streamed);
-    Uninterrupted whole = uninterrupted(model, streamed);
+    assertSame(job(model, streamed), uninterrupted(model, streamed), stopConditions);
+  }
+
+  private static void assertSame(
+      TrainingJob job, Uninterrupted whole, RecordedRun.StopCondition... stopConditions)
+      throws IOException {
     RecordedRun interrupted = new RecordedRun();
 
     TrainingOutcome.Finished expected = whole.outcome();
@@ -230,12 +245,16 @@ class ResumeTest {
     Variant variant = new Variant(model, streamed);
     Uninterrupted known = UNINTERRUPTED.get(variant);
     if (known == null) {
-      RecordedRun run = new RecordedRun();
-      TrainingOutcome.Finished outcome = run.runToEnd(job(model, streamed), SteeringSource.none());
-      known = new Uninterrupted(outcome, run.reports());
+      known = uninterrupted(job(model, streamed));
       UNINTERRUPTED.put(variant, known);
     }
     return known;
+  }
+
+  private static Uninterrupted uninterrupted(TrainingJob job) throws IOException {
+    RecordedRun run = new RecordedRun();
+    TrainingOutcome.Finished outcome = run.runToEnd(job, SteeringSource.none());
+    return new Uninterrupted(outcome, run.reports());
   }
 
   private static byte[] bytes(RecordedRun run, TrainingJob job, RunningTraining training) {
@@ -259,12 +278,25 @@ class ResumeTest {
     return ParameterHash.of(outcome.network());
   }
 
+  /** As many layers as by default. Where a training can stop does not depend on their sizes. */
+  private static Map<String, Object> smallLayers(ModelType model) {
+    return switch (model) {
+      case MLP -> Map.of("units", List.of(32, 16));
+      case CNN -> Map.of("filters", List.of(4, 8), "units", List.of(16));
+      case LSTM -> Map.of("units", List.of(16));
+    };
+  }
+
   private TrainingJob job(ModelType model, boolean streamed) {
+    return job(model, streamed, new Hyperparameters(3, 32, 0.001, 5, smallLayers(model)));
+  }
+
+  private TrainingJob job(ModelType model, boolean streamed, Hyperparameters hyperparameters) {
     SyntheticDigitChunks training = new SyntheticDigitChunks(250, 1);
     SyntheticDigitChunks held = new SyntheticDigitChunks(300, 2);
     return TrainingJob.of(
-        NetworkLayout.of(model, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(model)),
-        new Hyperparameters(3, 32, 0.001, 5),
+        NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters),
+        hyperparameters,
         streamed ? training.streamed(fetcher) : training.inMemory(),
         streamed ? held.streamed(fetcher) : held.inMemory(),
         streamed ? held.streamed(fetcher) : held.inMemory());
