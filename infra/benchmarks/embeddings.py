@@ -5,6 +5,7 @@ Reads a request from each line of the input, and prints its answer in a line. Bo
 A request has `encoder`, `files` (the paths of the weights and the tokenizer), and either `texts`,
 `clips` (lists of samples), or `pictures` (paths) with the `rows` and `columns` to which they are
 scaled. The answer has `embeddings`, and `seconds`, the processor time that they took on one thread.
+If `warm` is false, that time includes the warm-up, and the answer takes half the work.
 """
 
 import json
@@ -140,7 +141,8 @@ def answer(request: Request) -> dict[str, Any]:
     kinds = {"texts": of_texts, "pictures": of_pictures, "clips": of_clips}
     compute = next(of(model, request) for kind, of in kinds.items() if kind in request)
     with torch.inference_mode():
-        compute()  # The first pass allocates memory and chooses kernels.
+        if request.get("warm", True):
+            compute()  # The first pass allocates memory and chooses kernels.
         start = time.process_time()
         embeddings = compute()
         seconds = time.process_time() - start

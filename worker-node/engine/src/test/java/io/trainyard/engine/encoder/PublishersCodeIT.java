@@ -30,11 +30,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Holds the encoders against those of the publishers' Python code, and prints both speeds. */
+/**
+ * Holds the encoders against those of the publishers' Python code. With {@code -Dtest.timed=true},
+ * both sides warm up first, and their speeds are printed.
+ */
 @Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PublishersCodeIT {
   private static final Path SCRIPTS = Path.of("../../infra/benchmarks");
+  private static final boolean TIMED = Boolean.getBoolean("test.timed");
   private static final WeightsSource WEIGHTS = new PublishedWeights();
 
   /** Python takes longer to import PyTorch than to answer. */
@@ -128,11 +132,14 @@ class PublishersCodeIT {
         // The series vary by about 10.
         assertThat(own.get(i)).as("group " + i).containsExactly(theirs, within(1e-3));
       }
-      long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-      groups.forEach(group -> chronos.forecast(List.of(group)));
-      long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
-      System.out.printf(
-          "chronos-2: %.2f s, PyTorch %.2f s%n", nanos / 1e9, reference.get("seconds").asDouble());
+      if (TIMED) {
+        long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        groups.forEach(group -> chronos.forecast(List.of(group)));
+        long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+        System.out.printf(
+            "chronos-2: %.2f s, PyTorch %.2f s%n",
+            nanos / 1e9, reference.get("seconds").asDouble());
+      }
     }
   }
 
@@ -141,7 +148,8 @@ class PublishersCodeIT {
       throws Exception {
     JsonNode reference = reference("embeddings.py", encoder, inputs);
     try (Embedder embedder = step.open(WEIGHTS)) {
-      embedder.embed(items);
+      // Even without timing, the compared embeddings are those of an embedder that has been used.
+      embedder.embed(TIMED ? items : items.subList(0, 1));
       long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       float[][] own = embedder.embed(items);
       long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
@@ -150,12 +158,14 @@ class PublishersCodeIT {
               .mapToDouble(i -> cosine(own[i], reference.get("embeddings").get(i)))
               .min()
               .orElseThrow();
-      System.out.printf(
-          "%s: cosine %.6f or more; %.1f ms an item, PyTorch %.1f ms%n",
-          step.id(),
-          least,
-          nanos / 1e6 / own.length,
-          reference.get("seconds").asDouble() * 1e3 / own.length);
+      if (TIMED) {
+        System.out.printf(
+            "%s: cosine %.6f or more; %.1f ms an item, PyTorch %.1f ms%n",
+            step.id(),
+            least,
+            nanos / 1e6 / own.length,
+            reference.get("seconds").asDouble() * 1e3 / own.length);
+      }
       assertThat(least).isGreaterThanOrEqualTo(0.999);
     }
   }
@@ -183,7 +193,7 @@ class PublishersCodeIT {
       files.add(WEIGHTS.path(file).toString());
     }
     Map<String, Object> request = new HashMap<>(inputs);
-    request.putAll(Map.of("encoder", encoder.key(), "files", files));
+    request.putAll(Map.of("encoder", encoder.key(), "files", files, "warm", TIMED));
     if (!RUNNING.containsKey(script)) {
       RUNNING.put(script, new ReferenceScript(python, SCRIPTS.resolve(script)));
     }
