@@ -217,6 +217,13 @@ final class FaultTestCluster implements ObservedCluster {
         SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null);
   }
 
+  /** As many iterations as {@link #task(int)}, for a run that may be over at any time. */
+  static TaskRequest quickTask(int epochs) {
+    Map<String, Object> small = Map.of("units", List.of(32));
+    return new TaskRequest(
+        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, null, null, null, null, small);
+  }
+
   /** A task of one short epoch, for tests with many runs. */
   static TaskRequest shortTask() {
     return task(FEW_DIGITS, 1);

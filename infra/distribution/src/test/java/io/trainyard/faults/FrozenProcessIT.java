@@ -102,15 +102,25 @@ class FrozenProcessIT extends FaultTest {
             .limit(cluster.isEmbedded() ? 1 : 2)
             .map(cluster::awaitCheckpoint)
             .toList();
+    List<ProcessHandle> workers =
+        runs.stream()
+            .map(run -> cluster.processes().process(Objects.requireNonNull(run.worker())))
+            .toList();
 
     long moment = FaultMeasurement.now();
     try (ClusterProcesses.Frozen frozen = cluster.processes().freeze("master-1")) {
-      if (cluster.isEmbedded()) {
-        await("the master is killed")
-            .atMost(FaultTestCluster.TIMEOUT)
-            .until(() -> !frozen.process().isAlive());
-      } else {
-        FaultMeasurement.awaitElapsed(moment, MINUTE);
+      // Each run would take a whole core while the test only waits.
+      List<SlowedProcess> slowed = workers.stream().map(SlowedProcess::new).toList();
+      try {
+        if (cluster.isEmbedded()) {
+          await("the master is killed")
+              .atMost(FaultTestCluster.TIMEOUT)
+              .until(() -> !frozen.process().isAlive());
+        } else {
+          FaultMeasurement.awaitElapsed(moment, MINUTE);
+        }
+      } finally {
+        slowed.forEach(SlowedProcess::close);
       }
     }
     long resumed = FaultMeasurement.now();

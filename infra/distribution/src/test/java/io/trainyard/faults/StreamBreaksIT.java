@@ -38,7 +38,7 @@ class StreamBreaksIT extends FaultTest {
     Random random = new Random(seed);
     FaultMeasurement measurement =
         cluster.measure("event stream with 100 reconnections, seed " + seed);
-    String run = submit(FaultTestCluster.task(8));
+    String run = submit(FaultTestCluster.quickTask(8));
     cluster.awaitEnd(run);
     List<Event> whole = read(run, "", Integer.MAX_VALUE);
 
