@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.faults.SlowedProcess;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
@@ -34,7 +36,17 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Map<String, Object> TASK =
-      Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1);
+      Map.of(
+          "dataset",
+          "synthetic-digits",
+          "epochs",
+          1,
+          "folds",
+          1,
+          "filters",
+          List.of(16, 32),
+          "units",
+          List.of(64));
 
   @TempDir Path folder;
 
@@ -96,14 +108,28 @@ class MoveIT {
     home.storeSyntheticDigits();
     whole = submit();
     awaitState(whole, "SUCCEEDED");
-    String paused = submit();
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(20))
-        .until(() -> run(paused).at("/progress/iteration").asLong() > 0);
-    home.post("/api/v1/runs/" + paused + "/pause", Map.of());
-    awaitState(paused, "PAUSED");
-    return paused;
+    return pauseANewRun();
+  }
+
+  /** The worker is slowed down, so that the request arrives before the end of the short run. */
+  private String pauseANewRun() {
+    long worker =
+        home.status().services().stream()
+            .filter(service -> service.kind() == ServiceKind.WORKER)
+            .flatMap(service -> Stream.ofNullable(service.pid()))
+            .findFirst()
+            .orElseThrow();
+    SlowedProcess slowed = new SlowedProcess(ProcessHandle.of(worker).orElseThrow());
+    try (slowed) {
+      String run = submit();
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(20))
+          .until(() -> run(run).at("/progress/iteration").asLong() > 0);
+      home.post("/api/v1/runs/" + run + "/pause", Map.of());
+      awaitState(run, "PAUSED");
+      return run;
+    }
   }
 
   private void killAMoveWhileItCopies() {

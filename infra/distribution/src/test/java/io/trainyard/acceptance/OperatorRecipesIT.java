@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 class OperatorRecipesIT {
   private static final Path PAGE = Path.of("../../docs/operate/backup.md");
   private static final Map<String, String> PORTS = Map.of("TRAINYARD_PORTS", "any");
-  private static final String DATASET = "synthetic-digits";
+  private static final String DATASET = TinyDataset.TABLE.name();
 
   private final TestCluster cluster = TestCluster.start(PORTS, "--workers", "1");
 
   @BeforeAll
-  void storeData() {
-    cluster.storeSyntheticDigits();
+  void storeData(@TempDir Path folder) throws IOException {
+    TinyDataset.TABLE.storeIn(cluster, folder);
   }
 
   @AfterAll

@@ -243,7 +243,7 @@ public final class TestCluster implements AutoCloseable {
     post("/api/v1/runs/" + run + "/cancel", Map.of());
   }
 
-  /** Stores the small synthetic dataset {@code synthetic-digits}, if it is not stored yet. */
+  /** Stores {@code synthetic-digits}, which is as large as MNIST, if it is not stored yet. */
   public void storeSyntheticDigits() {
     post("/store_mnist_dataset_to_cassandra?source=synthetic", Map.of());
   }
@@ -252,7 +252,8 @@ public final class TestCluster implements AutoCloseable {
   void wakeWorker() {
     if (status().isEmbedded()) {
       storeSyntheticDigits();
-      Map<String, Object> task = Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1);
+      Map<String, Object> task =
+          Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1, "units", List.of(8));
       awaitSuccess(json(post("/send_task/mlp", task)).required("runId").asText());
     }
   }
