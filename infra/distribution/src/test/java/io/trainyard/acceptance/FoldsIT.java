@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 @OwnCluster(OwnCluster.SHARED)
 class FoldsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final int EPOCHS = 4;
+
+  /** Enough for a pause, and for a helper to join after it. */
+  private static final int EPOCHS = 8;
 
   private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> runs = new ArrayList<>();

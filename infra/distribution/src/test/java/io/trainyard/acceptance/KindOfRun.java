@@ -37,7 +37,10 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               train("cnn --epochs 8 --batch-size 8"),
               succeeded("CNN", 8)),
           new KindOfRun(
-              "LSTM on pictures", PICTURES, train("lstm --epochs 2"), succeeded("LSTM", 2)),
+              "LSTM on pictures",
+              PICTURES,
+              train("lstm --epochs 2 --units 8"),
+              succeeded("LSTM", 2)),
           new KindOfRun("chosen by the master", TABLE, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               "number as the label",
@@ -47,12 +50,15 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
           new KindOfRun(
               "number as the label of pictures",
               TinyDataset.LENGTHS,
-              train("cnn --epochs 2"),
+              train("cnn --epochs 2 --filters 4 --units 8"),
               succeeded("CNN", 2)),
           new KindOfRun(
               "tags as the label", TinyDataset.TAGS, train("--epochs 3"), succeeded("MLP", 3)),
           new KindOfRun(
-              "hashed texts", TinyDataset.TEXTS, train("mlp --epochs 2"), succeeded("MLP", 2)),
+              "hashed texts",
+              TinyDataset.TEXTS,
+              train("mlp --epochs 2 --folds 2 --units 8"),
+              succeeded("MLP", 2)),
           new KindOfRun(
               WITH_ENCODER, PICTURES, train("--encoder resnet18 --epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
@@ -122,7 +128,7 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
 
   /** Small batches make a trial last long enough for the master to stop it. */
   private static String searchForAStoppedTrial(TestCluster cluster, String dataset) {
-    String options = " --set learning-rate=0.000001..0.01 --runs 6 --epochs 27 --batch-size 4";
+    String options = " --set learning-rate=0.000001..0.01 --runs 6 --epochs 27 --batch-size 2";
     ShellCommand.Result search = command(cluster, "search mlp --name " + SEARCH + options, dataset);
     assertThat(search.exitCode()).as(search.err()).isZero();
     JsonNode trials = cluster.getJson("/api/v1/searches/" + SEARCH).path("trials");
