@@ -7,6 +7,7 @@ import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.ShellCommand;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,7 @@ class OwnServicesIT {
 
   @Test
   void asksAboutTheRunOfAScriptAndLeavesWhatItHasNotStarted() throws Exception {
+    limitToOneThread();
     try (ControlCenterRobot window = open("embedded mode")) {
       submitEndlessRun();
       window.requestClose();
@@ -104,6 +106,7 @@ class OwnServicesIT {
 
   @Test
   void aLiveChartComesFromTheMasterAndAfterTheSwitchFromKafka() throws Exception {
+    limitToOneThread();
     try (ControlCenterRobot window = open("embedded mode")) {
       submitEndlessRun();
       window.click(".card.pickable");
@@ -129,6 +132,11 @@ class OwnServicesIT {
     ControlCenterRobot window = ControlCenterRobot.open(home);
     window.awaitTexts(List.of(texts));
     return window;
+  }
+
+  /** An endless run would take all cores from the window and the services. */
+  private void limitToOneThread() throws IOException {
+    new ThreadLimit(1).saveIn(TrainyardHome.open(home));
   }
 
   private void submitEndlessRun() {
