@@ -129,9 +129,7 @@ class GuidesIT {
             "PATH",
             Path.of("target/trainyard/bin").toAbsolutePath() + ":" + System.getenv("PATH"),
             "PYTHONPATH",
-            Path.of("../../worker-node/client-python/src").toAbsolutePath().toString(),
-            "PYTHONDONTWRITEBYTECODE",
-            "1");
+            Path.of("../../worker-node/client-python/src").toAbsolutePath().toString());
     ShellCommand.Result result = ShellCommand.run(folder, environment, List.of(command));
     assertThat(result.exitCode())
         .as("%s: %s%s", List.of(command), result.out(), result.err())
