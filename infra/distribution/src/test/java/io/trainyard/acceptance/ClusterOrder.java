@@ -4,12 +4,16 @@ import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.jupiter.api.Order;
 
 /**
  * Runs the test classes without a cluster first, and those that share one after each other, so that
- * each cluster starts once.
+ * each cluster starts once. Within a group, {@link Order} comes before the name.
  */
 public final class ClusterOrder implements ClassOrderer {
+  /** For a class with a home of its own, during which the shared worker would end for idleness. */
+  static final int BEFORE_SHARED = 0;
+
   private static final Comparator<ClassDescriptor> BY_CLUSTER =
       Comparator.comparing(
           test ->
@@ -20,6 +24,10 @@ public final class ClusterOrder implements ClassOrderer {
 
   @Override
   public void orderClasses(ClassOrdererContext context) {
-    context.getClassDescriptors().sort(BY_CLUSTER);
+    context.getClassDescriptors().sort(BY_CLUSTER.thenComparingInt(ClusterOrder::orderOf));
+  }
+
+  private static int orderOf(ClassDescriptor test) {
+    return test.findAnnotation(Order.class).map(Order::value).orElse(Order.DEFAULT);
   }
 }
