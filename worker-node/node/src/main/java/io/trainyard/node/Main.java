@@ -8,7 +8,6 @@ import io.trainyard.engine.encoder.EncoderUnavailableException;
 import io.trainyard.engine.natives.VisualCppRuntime;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.NativesMissingException;
-import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.config.ConfigException;
 import io.trainyard.node.config.ConfigLoader;
 import io.trainyard.node.config.EffectiveConfig;
@@ -92,7 +91,6 @@ public final class Main {
     try {
       // Before ND4J, as in a worker that has not trained yet.
       Map<String, Object> report = new LinkedHashMap<>();
-      XgBoost.whyUnavailable().ifPresent(failure -> report.put("trees", failure));
       EncoderUnavailableException.tryLibraries()
           .ifPresent(failure -> report.put("encoders", failure));
       report.put("maths", new NativeRuntime(System.getenv()).report());

@@ -1,25 +1,19 @@
 package io.trainyard.engine.trees;
 
-import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.vectors.Vectors;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * Grows trees on the calling thread. The same items and seed give the same trees.
+ * Grows trees on the calling thread. The same items and seed give the same trees on every computer.
  *
  * @param folds how many share the limits of work and size
  * @param balanced whether all classes count the same
  */
 public record TreeGrower(int inputs, Target target, int folds, boolean balanced) {
-  /** A tiny class is repeated, or it would leave the trees hardly any rows of the others. */
-  private static final int FEWEST_DRAWN = 30;
-
   /**
    * Returns empty if stopped.
    *
@@ -27,57 +21,28 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
    */
   public Optional<Trees> grow(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
       throws IOException {
-    TreeRows rows = TreeRows.of(items, inputs, target, folds, stopped).orElse(null);
-    if (rows == null) {
-      return Optional.empty();
-    }
+    return TreeRows.of(items, inputs, target, folds, stopped)
+        .flatMap(rows -> grow(kind, rows, new SplittableRandom(seed), stopped));
+  }
+
+  private Optional<Trees> grow(
+      TreeKind kind, TreeRows rows, SplittableRandom random, BooleanSupplier stopped) {
     TreeSettings settings = new TreeSettings(rows.rows(), rows.width(), target.outputs(), folds);
-    try (XgBoost library = new XgBoost(rows.cells(), rows.rows())) {
-      return switch (kind) {
-        case BOOSTED -> boost(library, rows, settings, seed, stopped);
-        case FOREST -> forest(library, rows, settings, seed, stopped);
-      };
-    }
-  }
-
-  private Optional<Trees> boost(
-      XgBoost library, TreeRows rows, TreeSettings settings, long seed, BooleanSupplier stopped)
-      throws IOException {
-    boolean classes = target.classes() > 0;
-    float[] start = classes ? logShares(rows) : new float[target.outputs()];
-    library.set("label", classes ? classesOf(rows) : rows.wanted());
-    library.set("base_margin", repeated(start, rows.rows()));
-    // Without their start, the trees answer as if all classes were equally frequent. Weights would
-    // make them memorise the few rare rows.
-    TreesBuilder trees =
-        new TreesBuilder(rows, balanced ? new float[start.length] : start, classes);
-    try (XgBoost.Booster booster = library.booster(settings.of(TreeKind.BOOSTED, seed))) {
-      for (int round = 0; round < settings.trees(TreeKind.BOOSTED); round++) {
-        booster.grow();
-        if (stopped.getAsBoolean()) {
-          return Optional.empty();
-        }
-      }
-      trees.add(booster.json());
-    }
-    return Optional.of(trees.build(inputs));
-  }
-
-  /** Each tree has a booster of its own, because XGBoost cannot be stopped within a forest. */
-  private Optional<Trees> forest(
-      XgBoost library, TreeRows rows, TreeSettings settings, long seed, BooleanSupplier stopped)
-      throws IOException {
-    library.set("label", rows.wanted());
-    TreesBuilder trees = new TreesBuilder(rows, new float[target.outputs()], false);
-    for (int tree = 0; tree < settings.trees(TreeKind.FOREST); tree++) {
-      if (balanced) {
-        library.set("weight", balancedSample(rows, SeedMixer.mix(~seed, tree)));
-      }
-      try (XgBoost.Booster booster =
-          library.booster(settings.of(TreeKind.FOREST, SeedMixer.mix(seed, tree)))) {
-        booster.grow();
-        trees.add(booster.json());
-      }
+    TreeSettings.Growth growth = settings.of(kind);
+    Ensemble ensemble =
+        switch (kind) {
+          case BOOSTED -> new Boosting(rows, target, balanced);
+          case FOREST -> new Forest(rows, growth.rate(), balanced, random);
+        };
+    BinnedColumn[] columns = rows.binned(growth.bins());
+    Gradients gradients = new Gradients(rows.rows(), target.outputs());
+    TreeBuilder builder = new TreeBuilder(columns, rows.rows(), gradients, growth, random);
+    TreesWriter trees = new TreesWriter(rows, columns, ensemble.start(), ensemble.hasSoftmax());
+    for (int tree = 0; tree < settings.trees(kind); tree++) {
+      TreeNode root = builder.build(ensemble.prepareTree(gradients));
+      root.forEachLeaf(leaf -> leaf.values = values(leaf.sums, growth, ensemble));
+      ensemble.add(root, columns);
+      trees.add(root);
       if (stopped.getAsBoolean()) {
         return Optional.empty();
       }
@@ -85,53 +50,15 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     return Optional.of(trees.build(inputs));
   }
 
-  private float[] classesOf(TreeRows rows) {
-    float[] classes = new float[rows.rows()];
-    for (int row = 0; row < classes.length; row++) {
-      classes[row] = Vectors.argMax(rows.wanted(), row * target.outputs(), target.outputs());
+  /** A step of Newton's method. */
+  private float[] values(double[] sums, TreeSettings.Growth growth, Ensemble ensemble) {
+    float[] values = new float[target.outputs()];
+    for (int i = 0; i < sums.length / 2; i++) {
+      values[i] = (float) (-growth.rate() * sums[2 * i] / (sums[2 * i + 1] + growth.l2()));
     }
-    return classes;
-  }
-
-  private int[] rowsOfClasses(TreeRows rows) {
-    int[] counts = new int[target.classes()];
-    for (float label : classesOf(rows)) {
-      counts[(int) label]++;
+    if (values.length == 2) {
+      values[1] = ensemble.mirror(values[0]);
     }
-    return counts;
-  }
-
-  private float[] logShares(TreeRows rows) {
-    int[] counts = rowsOfClasses(rows);
-    float[] logs = new float[counts.length];
-    for (int i = 0; i < logs.length; i++) {
-      logs[i] = (float) StrictMath.log((counts[i] + 0.5) / rows.rows());
-    }
-    return logs;
-  }
-
-  /**
-   * A balanced random forest (Chen, Liaw and Breiman, 2004): each tree gets about as many rows of
-   * each class. Weights alone would not act, because deep trees have pure leaves.
-   */
-  private float[] balancedSample(TreeRows rows, long seed) {
-    int[] counts = rowsOfClasses(rows);
-    int smallest = Arrays.stream(counts).filter(count -> count > 0).min().orElseThrow();
-    float each = Math.max(FEWEST_DRAWN, smallest);
-    SplittableRandom random = new SplittableRandom(seed);
-    float[] weights = classesOf(rows);
-    for (int row = 0; row < weights.length; row++) {
-      float share = each / counts[(int) weights[row]];
-      weights[row] = random.nextDouble() < share ? Math.max(1, share) : 0;
-    }
-    return weights;
-  }
-
-  private static float[] repeated(float[] values, int times) {
-    float[] all = new float[values.length * times];
-    for (int i = 0; i < all.length; i++) {
-      all[i] = values[i % values.length];
-    }
-    return all;
+    return values;
   }
 }

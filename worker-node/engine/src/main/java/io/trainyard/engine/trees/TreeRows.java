@@ -4,9 +4,9 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.vectors.Vectors;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -14,16 +14,13 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The first items of a split as a matrix for XGBoost. Its columns are the plain inputs, and then
- * the means of the categories. Stored splits are interleaved, so the first items are a fair sample.
+ * The first items of a split as a matrix. Its columns are the plain inputs, and then the means of
+ * the categories. Stored splits are interleaved, so the first items are a fair sample.
  */
 final class TreeRows {
   private static final int MOST_ROWS = 500_000;
   private static final int MOST_MEANS_OF_CATEGORY = 8;
   private static final int BATCH_NUMBERS = 100_000;
-
-  /** Not a half: a new row often lies exactly there, and rounding would choose its side. */
-  private static final double PLACE_OF_THRESHOLD = 0.4937;
 
   private final int inputs;
   private final int outputs;
@@ -33,7 +30,6 @@ final class TreeRows {
   private final float[] cells;
   private final float[] wanted;
   private final List<TargetEncoding> means = new ArrayList<>();
-  private final float[][] sorted;
   private int filled;
 
   private TreeRows(int inputs, int outputs, InputSurvey survey, long items, int folds) {
@@ -47,7 +43,6 @@ final class TreeRows {
                 items, Math.max(1, TreeSettings.mostCells(outputs, folds) / (width + outputs)));
     this.cells = new float[rows * width];
     this.wanted = new float[rows * outputs];
-    this.sorted = new float[width][0];
   }
 
   /** Empty if stopped. */
@@ -136,13 +131,33 @@ final class TreeRows {
     return width;
   }
 
-  float[] cells() {
-    return cells;
+  BinnedColumn[] binned(int bins) {
+    BinnedColumn[] columns = new BinnedColumn[width];
+    float[] values = new float[rows];
+    for (int column = 0; column < width; column++) {
+      for (int row = 0; row < rows; row++) {
+        values[row] = cells[row * width + column];
+      }
+      columns[column] = new BinnedColumn(values, bins);
+    }
+    return columns;
   }
 
   /** The right outputs, row by row. */
   float[] wanted() {
     return wanted;
+  }
+
+  int classOf(int row) {
+    return Vectors.argMax(wanted, row * outputs, outputs);
+  }
+
+  int[] rowsOfClasses() {
+    int[] counts = new int[outputs];
+    for (int row = 0; row < rows; row++) {
+      counts[classOf(row)]++;
+    }
+    return counts;
   }
 
   List<TargetEncoding> means() {
@@ -152,39 +167,5 @@ final class TreeRows {
   /** The input of {@link Trees} that a column is. */
   int inputOf(int column) {
     return column < plain.length ? plain[column] : inputs + column - plain.length;
-  }
-
-  /**
-   * XGBoost splits exactly at the value of a row, which an export may compute a bit lower. This
-   * moves the threshold between that value and the next lower one.
-   */
-  float between(int column, float threshold) {
-    float[] values = sorted(column);
-    int found = Arrays.binarySearch(values, threshold);
-    int above = found < 0 ? -found - 1 : found;
-    if (above == 0 || above == values.length) {
-      return threshold;
-    }
-    double gap = values[above] - (double) values[above - 1];
-    return Math.max(
-        Math.nextUp(values[above - 1]), (float) (values[above - 1] + PLACE_OF_THRESHOLD * gap));
-  }
-
-  private float[] sorted(int column) {
-    if (sorted[column].length == 0) {
-      float[] all = new float[rows];
-      for (int row = 0; row < rows; row++) {
-        all[row] = cells[row * width + column] + 0f;
-      }
-      Arrays.sort(all);
-      int count = 1;
-      for (float value : all) {
-        if (value != all[count - 1]) {
-          all[count++] = value;
-        }
-      }
-      sorted[column] = Arrays.copyOf(all, count);
-    }
-    return sorted[column];
   }
 }

@@ -1,8 +1,5 @@
 package io.trainyard.engine.trees;
 
-import java.util.HashMap;
-import java.util.Map;
-
 /**
  * How many trees grow, and how. Work and size are bounded for all folds together, and never depend
  * on measured time. docs/decisions/0032-trees.md has the reasons for the values.
@@ -23,11 +20,23 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
   /** 4 MB for each kind. */
   private static final int MOST_NUMBERS = 1_000_000;
 
-  /** For the histograms of one job, outside the heap. */
-  private static final long HISTOGRAM_BYTES = 128 << 20;
-
-  /** XGBoost holds those of up to 256 nodes and their children at a time, beside its cache. */
-  private static final int NODES_AT_ONCE = 512;
+  /**
+   * How each tree grows.
+   *
+   * @param rate multiplies the values of the leaves
+   * @param columns among how many random ones each branch chooses
+   * @param l2 is added to the hessian of a leaf, which shrinks the values of small ones
+   * @param leastWeight of a leaf: the sum of its hessians, in the mean of the outputs
+   */
+  record Growth(
+      double rate,
+      int mostDepth,
+      int mostLeaves,
+      double shareOfRows,
+      int columns,
+      int bins,
+      double l2,
+      double leastWeight) {}
 
   /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
   static int mostCells(int outputs, int folds) {
@@ -47,29 +56,31 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
     return Math.max(USUAL_ROUNDS, Math.min(MOST_ROUNDS, rows / ROWS_OF_ROUND));
   }
 
-  Map<String, Object> of(TreeKind kind, long seed) {
-    Map<String, Object> settings =
-        new HashMap<>(
-            switch (kind) {
-              case BOOSTED -> boosted();
-              case FOREST -> forest();
-            });
-    // With more threads, the order of sums would depend on their number.
-    settings.put("nthread", 1);
-    settings.put("seed", seed & Integer.MAX_VALUE);
-    settings.put("base_score", 0);
+  Growth of(TreeKind kind) {
     int ofLeaf = 1 + outputs + Trees.BRANCH_LENGTH;
-    long leaves = MOST_NUMBERS / folds / trees(kind) / ofLeaf;
-    long nodes = HISTOGRAM_BYTES / (2L * Double.BYTES * width * outputs * bins(kind));
-    settings.put("max_bin", bins(kind));
-    settings.put("max_cached_hist_node", NODES_AT_ONCE);
-    settings.put(
-        "max_leaves",
-        Math.max(8, nodes < 2 * NODES_AT_ONCE ? Math.min(leaves, nodes / 2) : leaves));
-    if (outputs > 1) {
-      settings.put("multi_strategy", "multi_output_tree");
-    }
-    return settings;
+    int leaves = Math.max(8, MOST_NUMBERS / folds / trees(kind) / ofLeaf);
+    return switch (kind) {
+      case BOOSTED ->
+          new Growth(
+              Math.min(HIGHEST_RATE, RATE * wantedRounds() / trees(kind)),
+              /* mostDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
+              leaves,
+              /* shareOfRows= */ 0.7,
+              columns(0.25),
+              bins(kind),
+              /* l2= */ 3,
+              /* leastWeight= */ outputs > 1 ? 0.3 : 2);
+      case FOREST ->
+          new Growth(
+              1.0 / FOREST_TREES,
+              /* mostDepth= */ 14,
+              leaves,
+              /* shareOfRows= */ 0.8,
+              columns(0.5),
+              bins(kind),
+              /* l2= */ 0.001,
+              /* leastWeight= */ 2);
+    };
   }
 
   /** Wide tables and many classes get coarser histograms. */
@@ -78,40 +89,8 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
     return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
   }
 
-  private Map<String, Object> boosted() {
-    Map<String, Object> settings = new HashMap<>();
-    settings.put("eta", Math.min(HIGHEST_RATE, RATE * wantedRounds() / trees(TreeKind.BOOSTED)));
-    settings.put("max_depth", rows < 1000 ? 4 : rows < 3000 ? 5 : 6);
-    settings.put("subsample", 0.7);
-    settings.put("colsample_bynode", shareOfColumns(0.25));
-    settings.put("lambda", 3);
-    settings.put("min_child_weight", outputs > 1 ? 0.3 : 2);
-    if (outputs > 1) {
-      settings.put("objective", "multi:softprob");
-      settings.put("num_class", outputs);
-    }
-    return settings;
-  }
-
-  /** With squared errors from 0, a leaf is the mean of the right outputs of its rows. */
-  private Map<String, Object> forest() {
-    return Map.of(
-        "eta",
-        1.0 / FOREST_TREES,
-        "max_depth",
-        14,
-        "subsample",
-        0.8,
-        "colsample_bynode",
-        shareOfColumns(0.5),
-        "lambda",
-        0.001,
-        "min_child_weight",
-        2);
-  }
-
-  /** Each branch chooses among a random share of the columns; with too few, it splits on noise. */
-  private double shareOfColumns(double usual) {
-    return Math.min(1, Math.max(usual, (FEWEST_COLUMNS + 0.5) / width));
+  /** With too few columns to choose among, a branch splits on noise. */
+  private int columns(double share) {
+    return Math.max(FEWEST_COLUMNS, (int) (share * width));
   }
 }

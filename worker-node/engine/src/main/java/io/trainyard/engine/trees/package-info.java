@@ -1,4 +1,4 @@
-/** Decision trees that answer beside a network. XGBoost grows them; answering needs only Java. */
+/** Decision trees that answer beside a network, and how they grow. */
 @NullMarked
 package io.trainyard.engine.trees;
 

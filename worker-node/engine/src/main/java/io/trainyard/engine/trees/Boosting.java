@@ -1,0 +1,85 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.engine.targets.Target;
+import java.util.function.IntPredicate;
+
+/** Each tree fits what those before it left: of the squared error, or of the cross-entropy. */
+final class Boosting implements Ensemble {
+  private final Target target;
+  private final float[] wanted;
+  private final int outputs;
+  private final float[] start;
+  private final boolean balanced;
+  private final float[] sums;
+
+  Boosting(TreeRows rows, Target target, boolean balanced) {
+    this.target = target;
+    this.wanted = rows.wanted();
+    this.outputs = target.outputs();
+    this.start = hasSoftmax() ? logShares(rows) : new float[outputs];
+    this.balanced = balanced;
+    this.sums = new float[wanted.length];
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = start[i % outputs];
+    }
+  }
+
+  private static float[] logShares(TreeRows rows) {
+    int[] counts = rows.rowsOfClasses();
+    float[] logs = new float[counts.length];
+    for (int i = 0; i < logs.length; i++) {
+      logs[i] = (float) StrictMath.log((counts[i] + 0.5) / rows.rows());
+    }
+    return logs;
+  }
+
+  /**
+   * Without their start, the trees answer as if all classes were equally frequent. Weights would
+   * make them memorise the few rare rows.
+   */
+  @Override
+  public float[] start() {
+    return balanced ? new float[outputs] : start.clone();
+  }
+
+  @Override
+  public boolean hasSoftmax() {
+    return target.classes() > 0;
+  }
+
+  @Override
+  public IntPredicate prepareTree(Gradients gradients) {
+    float[] answer = new float[outputs];
+    for (int row = 0; row < sums.length / outputs; row++) {
+      setGradients(row, answer, gradients);
+    }
+    return row -> true;
+  }
+
+  /** The hessian of the softmax is doubled, because all its inputs move at once. */
+  private void setGradients(int row, float[] answer, Gradients gradients) {
+    System.arraycopy(sums, row * outputs, answer, 0, outputs);
+    if (hasSoftmax()) {
+      target.activate(answer, 0);
+    }
+    for (int i = 0; i < gradients.outputs(); i++) {
+      float hessian = hasSoftmax() ? 2 * answer[i] * (1 - answer[i]) : 1;
+      gradients.set(row, i, answer[i] - wanted[row * outputs + i], hessian);
+    }
+  }
+
+  @Override
+  public void add(TreeNode root, BinnedColumn[] columns) {
+    for (int row = 0; row < sums.length / outputs; row++) {
+      float[] values = root.leafOf(row, columns).values;
+      for (int i = 0; i < outputs; i++) {
+        sums[row * outputs + i] += values[i];
+      }
+    }
+  }
+
+  @Override
+  public float mirror(float ofFirstClass) {
+    return -ofFirstClass;
+  }
+}

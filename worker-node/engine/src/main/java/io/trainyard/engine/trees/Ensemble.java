@@ -1,0 +1,21 @@
+package io.trainyard.engine.trees;
+
+import java.util.function.IntPredicate;
+
+/** What the trees of one {@link TreeKind} fit. For one thread. */
+sealed interface Ensemble permits Boosting, Forest {
+  /** The sums before the first tree. */
+  float[] start();
+
+  /** Whether the sums go through a softmax. */
+  boolean hasSoftmax();
+
+  /** Sets the gradients for the next tree, and returns the rows that it may use. */
+  IntPredicate prepareTree(Gradients gradients);
+
+  /** Follows each tree, once its leaves have their values. */
+  default void add(TreeNode root, BinnedColumn[] columns) {}
+
+  /** The value of the second of two classes in a leaf. */
+  float mirror(float ofFirstClass);
+}

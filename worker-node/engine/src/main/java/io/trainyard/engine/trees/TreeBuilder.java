@@ -1,0 +1,107 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.engine.trees.TreeNode.Branch;
+import io.trainyard.engine.trees.TreeNode.Split;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Builds one tree after the other, level by level, for the current gradients. For one thread. */
+final class TreeBuilder {
+  private final BinnedColumn[] columns;
+  private final Gradients gradients;
+  private final TreeSettings.Growth growth;
+  private final SplitSearch search;
+  private final SplittableRandom random;
+  private final int[] candidates;
+
+  /** The rows of each node are side by side, and ascending. */
+  private final int[] sample;
+
+  private final int[] higherRows;
+
+  TreeBuilder(
+      BinnedColumn[] columns,
+      int rows,
+      Gradients gradients,
+      TreeSettings.Growth growth,
+      SplittableRandom random) {
+    this.columns = columns;
+    this.gradients = gradients;
+    this.growth = growth;
+    this.search = new SplitSearch(columns, gradients, growth);
+    this.random = random;
+    this.candidates = IntStream.range(0, columns.length).toArray();
+    this.sample = new int[rows];
+    this.higherRows = new int[rows];
+  }
+
+  /** Returns the root of a tree for a random share of the usable rows. */
+  TreeNode build(IntPredicate usable) {
+    TreeNode root = node(0, drawRows(usable), 0);
+    Queue<TreeNode> open = new ArrayDeque<>(List.of(root));
+    for (int leaves = 1; leaves < growth.mostLeaves() && !open.isEmpty(); ) {
+      TreeNode node = open.remove();
+      boolean mayGrow = node.depth < growth.mostDepth() && node.to - node.from > 1;
+      Split split = mayGrow ? search.best(node, sample, candidates, drawColumns()) : null;
+      if (split != null) {
+        Branch branch = divide(node, split);
+        node.branch = branch;
+        open.add(branch.lower());
+        open.add(branch.higher());
+        leaves++;
+      }
+    }
+    return root;
+  }
+
+  private int drawRows(IntPredicate usable) {
+    int count = 0;
+    for (int row = 0; row < sample.length; row++) {
+      sample[count] = row;
+      count += usable.test(row) && random.nextDouble() < growth.shareOfRows() ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** Moves random columns to the front of the candidates, and returns how many. */
+  private int drawColumns() {
+    int count = Math.min(candidates.length, growth.columns());
+    for (int i = 0; i < count; i++) {
+      int other = i + random.nextInt(candidates.length - i);
+      int drawn = candidates[other];
+      candidates[other] = candidates[i];
+      candidates[i] = drawn;
+    }
+    return count;
+  }
+
+  private Branch divide(TreeNode node, Split split) {
+    int middle = partition(node.from, node.to, columns[split.column()], split.bin());
+    return new Branch(
+        split, node(node.from, middle, node.depth + 1), node(middle, node.to, node.depth + 1));
+  }
+
+  /** Without a condition, which the processor could not predict. */
+  private int partition(int from, int to, BinnedColumn column, int bin) {
+    int middle = from;
+    int higher = 0;
+    for (int i = from; i < to; i++) {
+      int row = sample[i];
+      int above = (bin - column.binOf(row)) >>> 31;
+      sample[middle] = row;
+      higherRows[higher] = row;
+      middle += 1 - above;
+      higher += above;
+    }
+    System.arraycopy(higherRows, 0, sample, middle, higher);
+    return middle;
+  }
+
+  private TreeNode node(int from, int to, int depth) {
+    return new TreeNode(from, to, depth, gradients.sum(sample, from, to));
+  }
+}
