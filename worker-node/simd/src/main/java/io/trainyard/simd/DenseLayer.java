@@ -28,6 +28,8 @@ final class DenseLayer implements Layer {
   private final Matrix output = new Matrix();
   private final Matrix inputError = new Matrix();
   private final Panels packedInput = new Panels();
+  private final SparseInput sparseInput;
+  private boolean skipsZeros;
   private Matrix input = new Matrix();
 
   DenseLayer(LayerParameters parameters, int inputs, int units, boolean relu) {
@@ -35,6 +37,7 @@ final class DenseLayer implements Layer {
     this.inputs = inputs;
     this.units = units;
     this.relu = relu;
+    this.sparseInput = new SparseInput(parameters, inputs, units);
     this.biases = new float[Matrix.roundUp(units, LANES)];
   }
 
@@ -50,7 +53,9 @@ final class DenseLayer implements Layer {
 
   @Override
   public long heapNumbers(int items) {
-    return items * (inputs + 2L * units + BLOCK_INPUTS) + 2L * BLOCK_INPUTS * BLOCK_UNITS;
+    return items * (inputs + 2L * units + BLOCK_INPUTS)
+        + 2L * BLOCK_INPUTS * BLOCK_UNITS
+        + sparseInput.heapNumbers(items);
   }
 
   /**
@@ -62,8 +67,13 @@ final class DenseLayer implements Layer {
     input = in;
     int items = pass.items();
     parameters.read(inputs * units, biases, 0, units);
+    output.reserve(items, Matrix.roundUp(units, SparsePanel.WIDTH));
+    skipsZeros = sparseInput.take(in, pass);
+    if (skipsZeros) {
+      sparseInput.forward(biases, lowest(), output, pass);
+      return output;
+    }
     byUnit.reserve(units, items);
-    output.reserve(items, units);
     for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
       Columns columns = columnsFrom(from);
       packedInput.packTransposed(in.from(0, from), items, columns.count, pass.splitter());
@@ -88,10 +98,13 @@ final class DenseLayer implements Layer {
 
   private void finishUnits(int first, int count, int items) {
     for (int unit = first; unit < first + count; unit++) {
-      Elementwise.addBias(
-          byUnit.row(unit), items, biases[unit], relu ? 0 : Float.NEGATIVE_INFINITY);
+      Elementwise.addBias(byUnit.row(unit), items, biases[unit], lowest());
     }
     output.from(0, first).putTransposed(byUnit.from(first, 0), count, items);
+  }
+
+  private float lowest() {
+    return relu ? 0 : Float.NEGATIVE_INFINITY;
   }
 
   @Override
@@ -106,15 +119,23 @@ final class DenseLayer implements Layer {
       pass.splitter()
           .split(inputs, Tile.WIDTH, cost, (first, end) -> passError(error, first, end, items));
     }
-    for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
-      Columns columns = columnsFrom(from);
-      packedInput.pack(input.from(0, from), items, columns.count, pass.splitter());
-      splitUnits(
-          pass,
-          (long) columns.count * (4 + items / PRODUCTS_PER_COPY),
-          (first, end) -> passGradient(first, end, columns, gradient));
+    if (skipsZeros) {
+      sparseInput.passGradient(error, pass, gradient);
+    } else {
+      passGradient(pass, gradient);
     }
     return inputError;
+  }
+
+  private void passGradient(Pass pass, GradientReceiver gradient) {
+    for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
+      Columns columns = columnsFrom(from);
+      packedInput.pack(input.from(0, from), pass.items(), columns.count, pass.splitter());
+      splitUnits(
+          pass,
+          (long) columns.count * (4 + pass.items() / PRODUCTS_PER_COPY),
+          (first, end) -> passGradient(first, end, columns, gradient));
+    }
   }
 
   /** Computes the error of the sums of some units, and the gradient of their biases. */
@@ -125,7 +146,9 @@ final class DenseLayer implements Layer {
       }
       Elementwise.add(error.row(item), biases, first, end);
     }
-    byUnit.from(first, 0).putTransposed(error.from(0, first), items, end - first);
+    if (!skipsZeros) {
+      byUnit.from(first, 0).putTransposed(error.from(0, first), items, end - first);
+    }
   }
 
   /** Computes the error of some inputs. */

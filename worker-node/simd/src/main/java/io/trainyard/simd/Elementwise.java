@@ -54,6 +54,15 @@ public final class Elementwise {
     }
   }
 
+  /** The same for the sums of an item. */
+  static void addBiases(float[] values, float[] biases, int from, int to, float lowest) {
+    for (int i = from; i < to; i += LANES) {
+      FloatVector bias = FloatVector.fromArray(FLOATS, biases, i);
+      FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
+      value.blend(lowest, value.lt(lowest)).intoArray(values, i);
+    }
+  }
+
   /** Turns the error of a ReLU's output into that of its input. */
   static void reluError(float[] output, float[] error, int from, int to) {
     for (int i = from; i < to; i += LANES) {

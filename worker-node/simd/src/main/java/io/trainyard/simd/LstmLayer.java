@@ -115,7 +115,9 @@ final class LstmLayer implements Layer {
             sourceErrors.row(item),
             stateErrors.row(item));
       }
-      weights.computeErrors(step.gates.from(from, 0), to - from, sourceErrors.from(from, 0));
+      if (t > 0 || !parameters.ofFirstLayer()) {
+        weights.computeErrors(step.gates.from(from, 0), to - from, sourceErrors.from(from, 0));
+      }
       for (int item = from; !parameters.ofFirstLayer() && item < to; item++) {
         scatter(sourceErrors.row(item), shape.units, shape.inputs, inputError.row(item), t);
       }

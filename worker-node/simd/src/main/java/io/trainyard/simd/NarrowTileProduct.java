@@ -38,7 +38,40 @@ final class NarrowTileProduct {
     sums = tile.adds ? result3 : ZEROS;
     FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
-    for (int i = 0; i < depth; i++) {
+    // Two steps at a time, because counting them takes as many instructions as the products of one.
+    int even = depth - depth % 2;
+    for (int i = 0; i < even; i += 2) {
+      int at = i * WIDTH;
+      FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
+      FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
+      FloatVector x = FloatVector.broadcast(FLOATS, left0[from + i]);
+      a0 = x.fma(a, a0);
+      b0 = x.fma(b, b0);
+      x = FloatVector.broadcast(FLOATS, left1[from + i]);
+      a1 = x.fma(a, a1);
+      b1 = x.fma(b, b1);
+      x = FloatVector.broadcast(FLOATS, left2[from + i]);
+      a2 = x.fma(a, a2);
+      b2 = x.fma(b, b2);
+      x = FloatVector.broadcast(FLOATS, left3[from + i]);
+      a3 = x.fma(a, a3);
+      b3 = x.fma(b, b3);
+      a = FloatVector.fromArray(FLOATS, panel, at + WIDTH);
+      b = FloatVector.fromArray(FLOATS, panel, at + WIDTH + LANES);
+      x = FloatVector.broadcast(FLOATS, left0[from + i + 1]);
+      a0 = x.fma(a, a0);
+      b0 = x.fma(b, b0);
+      x = FloatVector.broadcast(FLOATS, left1[from + i + 1]);
+      a1 = x.fma(a, a1);
+      b1 = x.fma(b, b1);
+      x = FloatVector.broadcast(FLOATS, left2[from + i + 1]);
+      a2 = x.fma(a, a2);
+      b2 = x.fma(b, b2);
+      x = FloatVector.broadcast(FLOATS, left3[from + i + 1]);
+      a3 = x.fma(a, a3);
+      b3 = x.fma(b, b3);
+    }
+    for (int i = even; i < depth; i++) {
       int at = i * WIDTH;
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);

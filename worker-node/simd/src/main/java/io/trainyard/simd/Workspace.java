@@ -14,6 +14,7 @@ final class Workspace {
 
   final Matrix block = new Matrix();
   final Matrix transposed = new Matrix();
+  final SparsePanel sparsePanel = new SparsePanel();
   final Panels panels = new Panels();
   final float[] sums = new float[UPDATE_BLOCK];
   final float[] gradients = new float[UPDATE_BLOCK];

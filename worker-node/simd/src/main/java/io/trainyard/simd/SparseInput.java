@@ -1,0 +1,113 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.SparsePanel.DEPTH;
+import static io.trainyard.simd.SparsePanel.WIDTH;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import io.trainyard.simd.Layer.Pass;
+
+/**
+ * The sums and the gradient of a {@link DenseLayer} whose input is mostly zero, as in drawings,
+ * counted words and one-hot categories. Both need the weights by input, so they are transposed.
+ */
+final class SparseInput {
+  /** The lists of a wider input would take too much heap. */
+  private static final int MOST_INPUTS = 4096;
+
+  /** A multiplication takes so many times as long as in a {@link Tile}: it reads a number. */
+  private static final double COST_OF_PRODUCT = 3;
+
+  /** Transposing a weight takes as long as this many multiplications in a tile. */
+  private static final double COST_OF_WEIGHT = 2 * LANES;
+
+  private final LayerParameters parameters;
+  private final int inputs;
+  private final int units;
+  private final SparseRows byItem = new SparseRows();
+  private final SparseRows byInput = new SparseRows();
+
+  SparseInput(LayerParameters parameters, int inputs, int units) {
+    this.parameters = parameters;
+    this.inputs = inputs;
+    this.units = units;
+  }
+
+  long heapNumbers(int items) {
+    return fits() ? 4L * items * inputs : 0;
+  }
+
+  private boolean fits() {
+    return inputs <= MOST_INPUTS && units >= DEPTH;
+  }
+
+  /** Takes the input of a pass, unless skipping its zeros would not pay. */
+  boolean take(Matrix input, Pass pass) {
+    double mostDensity = (1 - COST_OF_WEIGHT / pass.items()) / COST_OF_PRODUCT;
+    boolean pays =
+        fits() && mostDensity > 0 && SparseRows.density(input, pass.items(), inputs) < mostDensity;
+    if (pays) {
+      byItem.take(input, pass.items(), inputs, pass.splitter());
+    }
+    return pays;
+  }
+
+  /** Computes the output, which is at least the lowest value. It needs room for whole panels. */
+  void forward(float[] biases, float lowest, Matrix output, Pass pass) {
+    forEachPanel(
+        pass,
+        (first, end) -> {
+          computeSums(first, end - first, output, pass.items());
+          for (int item = 0; item < pass.items(); item++) {
+            Elementwise.addBiases(output.row(item), biases, first, end, lowest);
+          }
+        });
+  }
+
+  private void computeSums(int unit, int count, Matrix output, int items) {
+    Workspace workspace = Workspace.ofThread();
+    Matrix weights = workspace.block.reserve(count, inputs);
+    for (int row = 0; row < count; row++) {
+      parameters.read((unit + row) * inputs, weights.row(row), 0, inputs);
+    }
+    for (int from = 0; from < inputs; from += DEPTH) {
+      int depth = Math.min(DEPTH, inputs - from);
+      float[] panel = workspace.sparsePanel.packTransposed(weights.from(0, from), count, depth);
+      byItem.multiply(items, from, panel, output.from(0, unit));
+    }
+  }
+
+  /** Passes on the gradient of the weights, for the error of the sums. */
+  void passGradient(Matrix error, Pass pass, GradientReceiver receiver) {
+    byInput.transpose(byItem, pass.items(), inputs, pass.splitter());
+    forEachPanel(
+        pass,
+        (first, end) -> {
+          Matrix gradient = gradientOf(first, end - first, error, pass.items());
+          for (int unit = first; unit < end; unit++) {
+            int weight = parameters.first() + unit * inputs;
+            receiver.accept(weight, gradient.row(unit - first), 0, inputs, true);
+          }
+        });
+  }
+
+  /** Returns a row for each of these units. */
+  private Matrix gradientOf(int unit, int count, Matrix error, int items) {
+    Workspace workspace = Workspace.ofThread();
+    Matrix sums = workspace.transposed.reserve(inputs, WIDTH);
+    for (int from = 0; from < items; from += DEPTH) {
+      int depth = Math.min(DEPTH, items - from);
+      float[] panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
+      byInput.multiply(inputs, from, panel, sums.whole());
+    }
+    return workspace.block.transpose(sums.whole(), inputs, count);
+  }
+
+  /** Gives the threads the units of one panel at a time. */
+  private void forEachPanel(Pass pass, Splitter.Range ofUnits) {
+    pass.splitter()
+        .forEachRow(
+            (units - 1) / WIDTH + 1,
+            8L * WIDTH * inputs,
+            i -> ofUnits.compute(i * WIDTH, Math.min(units, (i + 1) * WIDTH)));
+  }
+}
