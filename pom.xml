@@ -130,7 +130,7 @@
     -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jit>
     <!-- Instead of that, for tests that train: the compilers as in a node, see NodeJvmTuning. -->
-    <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::*</test.simd>
+    <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=1000000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::*</test.simd>
     <!-- JVM options that only one operating system has. -->
     <test.os/>
     <!-- Extra JVM options of a module's tests. -->

@@ -13,6 +13,7 @@ done
 # Native libraries read these variables when the process starts. The maths library starts no threads of its own,
 # because a node divides the work among its threads itself.
 export OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1
+vectors=()
 if cpu=$(grep -m 1 '^flags' /proc/cpuinfo); then
   case "$cpu " in
     *" avx512f "*)
@@ -20,7 +21,10 @@ if cpu=$(grep -m 1 '^flags' /proc/cpuinfo); then
       for flag in avx512bw avx512dq avx512cd avx512vl; do
         case "$cpu " in *" $flag "*) ;; *) all=no ;; esac
       done
-      if [ "$all" = yes ]; then export OPENBLAS_CORETYPE=SkylakeX; fi
+      if [ "$all" = yes ]; then
+        export OPENBLAS_CORETYPE=SkylakeX
+        vectors=(-XX:UseAVX=3)
+      fi
       ;;
   esac
 fi
@@ -55,10 +59,13 @@ flags=(
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"
-  -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
-  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05
+  -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=1000000
+  -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
+  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1
+  -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02
+  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004
   -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false
-  -XX:CompileCommand=dontinline,io.trainyard.simd.*::* --add-modules=jdk.incubator.vector
+  -XX:CompileCommand=dontinline,io.trainyard.simd.*::* --add-modules=jdk.incubator.vector "${vectors[@]}"
 )
 if [ "$role" = master ]; then
   flags+=(-Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)

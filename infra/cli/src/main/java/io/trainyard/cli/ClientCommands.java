@@ -26,6 +26,7 @@ import io.trainyard.cli.train.TrainCommand;
 import io.trainyard.cli.transfer.ExportCommand;
 import io.trainyard.cli.transfer.ImportCommand;
 import io.trainyard.client.RunsClient;
+import java.util.List;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 
@@ -35,42 +36,47 @@ public final class ClientCommands {
 
   /** Adds the commands in the order in which the help lists them, and the texts of the help. */
   public static CommandLine addTo(CommandLine program, CommandContext context) {
-    program
-        .setResourceBundle(new HelpTexts())
-        .addSubcommand(TrainCommand.with(context))
-        .addSubcommand("search", SearchCommand.with(context))
-        .addSubcommand(new AuditCommand(context))
-        .addSubcommand(new RunListCommand(context))
-        .addSubcommand(new RunShowCommand(context))
-        .addSubcommand(new ReportCommand(context))
-        .addSubcommand(new CompareCommand(context))
-        .addSubcommand(new LogsCommand(context))
-        .addSubcommand("pause", new RunControlCommand(context, RunsClient::pause))
-        .addSubcommand("resume", new RunControlCommand(context, RunsClient::resume))
-        .addSubcommand("cancel", new RunControlCommand(context, RunsClient::cancel))
-        .addSubcommand(new RetryCommand(context))
-        .addSubcommand(new ContinueCommand(context))
-        .addSubcommand(new CloneCommand(context))
-        .addSubcommand(new SteerCommand(context))
-        .addSubcommand(takingDashes(new RunPriorityCommand(context)))
-        .addSubcommand(takingDashes(new RunTagCommand(context)))
-        .addSubcommand(new RunNameCommand(context))
-        .addSubcommand(new RunNoteCommand(context))
-        .addSubcommand(new ArchiveCommand(context))
-        .addSubcommand(new RunRemoveCommand(context))
-        .addSubcommand("dataset", DatasetCommand.with(context))
-        .addSubcommand(
-            "model", ModelCommand.with(context).addSubcommand(new ProposeCommand(context)))
-        .addSubcommand("encoder", EncoderCommand.with(context))
-        .addSubcommand(new PredictCommand(context))
-        .addSubcommand(new ExportCommand(context))
-        .addSubcommand(new ImportCommand(context))
-        .addSubcommand(TokenCommand.with(context))
-        .addSubcommand(new CompletionCommand(context));
-    for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
-      provider.commands(context).forEach(program::addSubcommand);
-    }
-    return program;
+    Subcommands commands = new Subcommands();
+    addTo(commands, context);
+    return commands.addAllTo(program);
+  }
+
+  static void addTo(Subcommands commands, CommandContext context) {
+    commands.add("train", () -> TrainCommand.with(context));
+    commands.add("search", () -> SearchCommand.with(context));
+    commands.add("audit", () -> new AuditCommand(context));
+    commands.add("runs", () -> new RunListCommand(context));
+    commands.add("show", () -> new RunShowCommand(context));
+    commands.add("report", () -> new ReportCommand(context));
+    commands.add("compare", () -> new CompareCommand(context));
+    commands.add("logs", () -> new LogsCommand(context));
+    commands.add("pause", () -> new RunControlCommand(context, RunsClient::pause));
+    commands.add("resume", () -> new RunControlCommand(context, RunsClient::resume));
+    commands.add("cancel", () -> new RunControlCommand(context, RunsClient::cancel));
+    commands.add("retry", () -> new RetryCommand(context));
+    commands.add("continue", () -> new ContinueCommand(context));
+    commands.add("clone", () -> new CloneCommand(context));
+    commands.add("steer", () -> new SteerCommand(context));
+    commands.add("priority", () -> takingDashes(new RunPriorityCommand(context)));
+    commands.add("tag", () -> takingDashes(new RunTagCommand(context)));
+    commands.add("name", () -> new RunNameCommand(context));
+    commands.add("note", () -> new RunNoteCommand(context));
+    commands.add("archive", () -> new ArchiveCommand(context));
+    commands.add("rm", () -> new RunRemoveCommand(context));
+    commands.add("dataset", () -> DatasetCommand.with(context));
+    commands.add(
+        "model", () -> ModelCommand.with(context).addSubcommand(new ProposeCommand(context)));
+    commands.add("encoder", () -> EncoderCommand.with(context));
+    commands.add("predict", () -> new PredictCommand(context));
+    commands.add("export", () -> new ExportCommand(context));
+    commands.add("import", () -> new ImportCommand(context));
+    commands.add("token", () -> TokenCommand.with(context));
+    commands.addToFullList(() -> List.of(new CompletionCommand(context)));
+    commands.addToFullList(
+        () ->
+            ServiceLoader.load(CommandProvider.class).stream()
+                .flatMap(provider -> provider.get().commands(context).stream())
+                .toList());
   }
 
   /** Lets a command take {@code -5} and {@code -draft} as arguments instead of options. */

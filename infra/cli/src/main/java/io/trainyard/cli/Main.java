@@ -63,18 +63,20 @@ public final class Main implements Callable<Integer> {
             : execute(console, args));
   }
 
-  private static int execute(Console console, String[] args) {
+  /** Runs a command, and returns its exit code. */
+  public static int execute(Console console, String... args) {
+    String first = args.length == 0 ? "" : args[0];
     FilePatterns patterns =
-        new FilePatterns(() -> commandLine(console), FilePatterns::isInvalidPath);
+        new FilePatterns(() -> commandLine(console, first), FilePatterns::isInvalidPath);
     try {
-      return commandLine(console).execute(patterns.expand(args));
+      return commandLine(console, first).execute(patterns.expand(args));
     } catch (UsageException e) {
       console.errorWriter().println(e.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
   }
 
-  /** Leaves out picocli, which needs half a second to read the annotations of all commands. */
+  /** Leaves out picocli, which would delay the window. */
   private static int openWindow(Console console) {
     ChosenCluster cluster = new ChosenCluster(console);
     try {
@@ -86,30 +88,36 @@ public final class Main implements Callable<Integer> {
 
   /** All commands, connected to this console. */
   public static CommandLine commandLine(Console console) {
+    return commandLine(console, "");
+  }
+
+  /** If the word names a command, the others are left out. */
+  private static CommandLine commandLine(Console console, String firstWord) {
     ChosenCluster cluster = new ChosenCluster(console);
     CommandLine root = new CommandLine(new Main(console, cluster));
-    root.addSubcommand(new DesktopCommand(console, cluster));
-    root.addSubcommand(new StartCommand(console, cluster));
-    root.addSubcommand(new UpCommand(console, cluster));
-    root.addSubcommand(new DownCommand(console, cluster));
-    root.addSubcommand(new StatusCommand(console, cluster));
-    root.addSubcommand(new JoinCommand(console));
-    root.addSubcommand(new LeaveCommand(console));
-    root.addSubcommand(new UnshareCommand(console));
-    root.addSubcommand(new RotateCommand(console, cluster));
-    root.addSubcommand(new DoctorCommand(console, cluster));
-    root.addSubcommand(new RehearseStartupCommand(console));
-    root.setOut(console.writer()).setErr(console.errorWriter());
+    Subcommands commands = new Subcommands();
+    commands.add("desktop", () -> new DesktopCommand(console, cluster));
+    commands.add("start", () -> new StartCommand(console, cluster));
+    commands.add("up", () -> new UpCommand(console, cluster));
+    commands.add("down", () -> new DownCommand(console, cluster));
+    commands.add("status", () -> new StatusCommand(console, cluster));
+    commands.add("join", () -> new JoinCommand(console));
+    commands.add("leave", () -> new LeaveCommand(console));
+    commands.add("unshare", () -> new UnshareCommand(console));
+    commands.add("rotate", () -> new RotateCommand(console, cluster));
+    commands.add("doctor", () -> new DoctorCommand(console, cluster));
+    commands.add("rehearse", () -> new RehearseStartupCommand(console));
     CommandContext context =
         new CommandContext(
             TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
-    ClientCommands.addTo(root, context);
-    root.addSubcommand(new RecoverCommand(console, cluster, context));
-    root.addSubcommand(new PruneCommand(context));
-    root.addSubcommand(new StorageCommand(console, cluster, context));
-    root.addSubcommand(new BackupCommand(console, cluster));
-    root.addSubcommand(new RestoreCommand(console, cluster));
-    root.addSubcommand("worker", WorkerCommand.with(console, cluster, context));
+    ClientCommands.addTo(commands, context);
+    commands.add("recover", () -> new RecoverCommand(console, cluster, context));
+    commands.add("prune", () -> new PruneCommand(context));
+    commands.add("storage", () -> new StorageCommand(console, cluster, context));
+    commands.add("backup", () -> new BackupCommand(console, cluster));
+    commands.add("restore", () -> new RestoreCommand(console, cluster));
+    commands.add("worker", () -> WorkerCommand.with(console, cluster, context));
+    commands.addTo(root, firstWord).setOut(console.writer()).setErr(console.errorWriter());
     CommandFailureHandler failures = new CommandFailureHandler(console, cluster);
     root.setExecutionExceptionHandler(failures).setParameterExceptionHandler(failures);
     root.setCaseInsensitiveEnumValuesAllowed(true);

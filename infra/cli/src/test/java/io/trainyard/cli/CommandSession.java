@@ -34,7 +34,7 @@ final class CommandSession {
             new PrintWriter(err, true),
             new BufferedReader(new StringReader(typed)),
             terminal);
-    return Main.commandLine(console).execute(arguments);
+    return Main.execute(console, arguments);
   }
 
   String out() {

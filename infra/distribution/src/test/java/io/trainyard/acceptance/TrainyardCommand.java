@@ -93,7 +93,7 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
     BufferedReader noInput = new BufferedReader(Reader.nullReader());
     Console console =
         new Console(variables, new PrintWriter(out), new PrintWriter(err), noInput, false);
-    int exitCode = Main.commandLine(console).execute(arguments.toArray(String[]::new));
+    int exitCode = Main.execute(console, arguments.toArray(String[]::new));
     return new ShellCommand.Result(exitCode, out.toString(), err.toString());
   }
 }

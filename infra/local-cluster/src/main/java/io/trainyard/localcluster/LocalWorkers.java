@@ -160,10 +160,12 @@ public final class LocalWorkers {
       throw new LocalClusterException(
           name + " is the last worker and stays; `trainyard down` stops the whole cluster.");
     }
-    changedByUser = true;
     extra.remove(name);
     if (worker.equals(onDemand)) {
+      // It returns with the next run, so the user has chosen no number of workers.
       onDemand = null;
+    } else {
+      changedByUser = true;
     }
     stop(worker);
     if (countRegular() == 0 && !embedded) {

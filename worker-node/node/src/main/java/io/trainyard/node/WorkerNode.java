@@ -20,9 +20,6 @@ import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +34,8 @@ import org.slf4j.LoggerFactory;
 final class WorkerNode {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerNode.class);
   private static final Duration SCHEMA_TIMEOUT = Duration.ofSeconds(90);
+
+  private static final int PING_MILLIS = 1000;
 
   private WorkerNode() {}
 
@@ -96,13 +95,12 @@ final class WorkerNode {
                 shared.clock(),
                 WorkerNode::exit,
                 shared.meters()));
-    HttpClient http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
     NodeServices services =
         new NodeServices.WorkerServices(
             shared.health(
                 config,
                 version,
-                HealthChecks.master(() -> pingMaster(http, config.master().urls())),
+                HealthChecks.master(() -> pingMaster(config.master().urls())),
                 nodeResources),
             shared.kafkaStatus(),
             shared.liveStream(),
@@ -151,13 +149,11 @@ final class WorkerNode {
   }
 
   /** Requests the small page of the API docs: a master answers it without asking other services. */
-  private static void pingMaster(HttpClient http, List<URI> masters) throws Exception {
+  private static void pingMaster(List<URI> masters) throws Exception {
     Exception last = new IllegalStateException("no master is configured");
     for (URI master : masters) {
       try {
-        HttpRequest request =
-            HttpRequest.newBuilder(master.resolve("/docs")).timeout(Duration.ofSeconds(1)).build();
-        int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        int status = statusOf(master.resolve("/docs"));
         if (status == HttpURLConnection.HTTP_OK) {
           return;
         }
@@ -167,5 +163,18 @@ final class WorkerNode {
       }
     }
     throw last;
+  }
+
+  /** Java's newer client would delay the start: it loads TLS and all certificates first. */
+  private static int statusOf(URI page) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
+    connection.setConnectTimeout(PING_MILLIS);
+    connection.setReadTimeout(PING_MILLIS);
+    connection.setInstanceFollowRedirects(false);
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 }

@@ -98,27 +98,36 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         "-Dorg.bytedeco.javacpp.maxbytes=512m");
   }
 
-  private static List<String> flags(Path natives, String... ofRole) {
+  private List<String> flags(Path natives, String... ofRole) {
     Stream<String> common =
         Stream.of(
             // The size of a node's classes. From the default size, each increase is a full
             // collection.
             "-XX:MetaspaceSize=96m",
             "-XX:MaxDirectMemorySize=256m",
-            // The optimising compiler would take a sixth of a core from the first runs, mostly for
-            // code that gains nothing. Vectors need it: see package io.trainyard.simd.
-            "-XX:Tier4InvocationThreshold=100000",
-            "-XX:Tier4CompileThreshold=200000",
+            // The optimising compiler needs up to a second for a method, which pays only after
+            // about
+            // a million calls. Vectors need it much sooner: see package io.trainyard.simd.
+            "-XX:Tier4InvocationThreshold=1000000",
+            "-XX:Tier4CompileThreshold=2000000",
+            "-XX:Tier4BackEdgeThreshold=1000000",
             // With these thresholds, the JVM would not yet trust the types that it has seen in the
             // Vector API when it compiles the layers, and they would stay half as fast.
             "-XX:ProfileMaturityPercentage=0",
             "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
+            // These pay early: the rest of a training step, and the hashes of blobs.
+            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1",
+            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1",
+            "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
+            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004",
             "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",
             "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
             "--add-modules=jdk.incubator.vector",
             "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
             "-Dorg.bytedeco.javacpp.cachedir=" + natives);
-    return Stream.concat(Stream.of(ofRole), common).toList();
+    // On the first Xeons with AVX-512, the JVM would use vectors of half the width.
+    Stream<String> ofProcessor =
+        Stream.of("-XX:UseAVX=3").filter(flag -> cpuFlags.containsAll(SKYLAKE_X));
+    return Stream.of(Stream.of(ofRole), common, ofProcessor).flatMap(flags -> flags).toList();
   }
 }

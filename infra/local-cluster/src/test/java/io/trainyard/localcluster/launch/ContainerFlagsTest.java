@@ -38,7 +38,8 @@ class ContainerFlagsTest {
   void theScriptSetsTheVariablesOfNativeLibraries() {
     tuning.environment().forEach((name, value) -> assertThat(script).contains(name + "=" + value));
     assertThat(script)
-        .contains("OPENBLAS_CORETYPE=SkylakeX", "avx512bw avx512dq avx512cd avx512vl");
+        .contains(
+            "OPENBLAS_CORETYPE=SkylakeX", "-XX:UseAVX=3", "avx512bw avx512dq avx512cd avx512vl");
   }
 
   private boolean isInScript(String flag) {

@@ -20,6 +20,15 @@ class NodeJvmTuningTest {
   }
 
   @Test
+  void asksForTheWidestVectorsOnlyIfTheProcessorHasThem() {
+    Set<String> all = Set.of("avx512f", "avx512bw", "avx512dq", "avx512cd", "avx512vl");
+
+    assertThat(new NodeJvmTuning(all).masterFlags(Path.of("natives"))).contains("-XX:UseAVX=3");
+    assertThat(new NodeJvmTuning(Set.of("avx2")).masterFlags(Path.of("natives")))
+        .noneMatch(flag -> flag.contains("UseAVX"));
+  }
+
+  @Test
   void givesEachWorkerOneThreadOfMaths() {
     assertThat(new NodeJvmTuning(Set.of()).environment())
         .containsEntry("OMP_NUM_THREADS", "1")
