@@ -65,7 +65,7 @@ final class SparseInput {
 
   private void computeSums(int unit, int count, Matrix output, int items) {
     Workspace workspace = Workspace.ofThread();
-    Matrix weights = workspace.block.reserve(count, inputs);
+    Matrix weights = workspace.unitsByInputs.reserve(count, inputs);
     for (int row = 0; row < count; row++) {
       parameters.read((unit + row) * inputs, weights.row(row), 0, inputs);
     }
@@ -93,13 +93,13 @@ final class SparseInput {
   /** Returns a row for each of these units. */
   private Matrix gradientOf(int unit, int count, Matrix error, int items) {
     Workspace workspace = Workspace.ofThread();
-    Matrix sums = workspace.transposed.reserve(inputs, WIDTH);
+    Matrix sums = workspace.inputsByUnits.reserve(inputs, WIDTH);
     for (int from = 0; from < items; from += DEPTH) {
       int depth = Math.min(DEPTH, items - from);
       float[] panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
       byInput.multiply(inputs, from, panel, sums.whole());
     }
-    return workspace.block.transpose(sums.whole(), inputs, count);
+    return workspace.unitsByInputs.transpose(sums.whole(), inputs, count);
   }
 
   /** Gives the threads the units of one panel at a time. */

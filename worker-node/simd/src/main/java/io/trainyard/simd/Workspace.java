@@ -14,6 +14,11 @@ final class Workspace {
 
   final Matrix block = new Matrix();
   final Matrix transposed = new Matrix();
+
+  // Not the two above: a matrix keeps its largest height and its largest width.
+  final Matrix unitsByInputs = new Matrix();
+  final Matrix inputsByUnits = new Matrix();
+
   final SparsePanel sparsePanel = new SparsePanel();
   final Panels panels = new Panels();
   final float[] sums = new float[UPDATE_BLOCK];

@@ -106,8 +106,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:MetaspaceSize=96m",
             "-XX:MaxDirectMemorySize=256m",
             // The optimising compiler needs up to a second for a method, which pays only after
-            // about
-            // a million calls. Vectors need it much sooner: see package io.trainyard.simd.
+            // about a million calls. Vectors need it much sooner: see package io.trainyard.simd.
             "-XX:Tier4InvocationThreshold=1000000",
             "-XX:Tier4CompileThreshold=2000000",
             "-XX:Tier4BackEdgeThreshold=1000000",

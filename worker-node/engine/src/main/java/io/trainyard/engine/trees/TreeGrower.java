@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Grows trees on the calling thread. The same items and seed give the same trees on every computer.
  *
+ * @param target classes or one number
  * @param folds how many share the limits of work and size
  * @param balanced whether all classes count the same
  */
@@ -34,7 +35,10 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
           case BOOSTED -> new Boosting(rows, target, balanced);
           case FOREST -> new Forest(rows, growth.rate(), balanced, random);
         };
-    BinnedColumn[] columns = rows.binned(growth.bins());
+    BinnedColumn[] columns = rows.binned(growth.bins(), stopped).orElse(null);
+    if (columns == null) {
+      return Optional.empty();
+    }
     Gradients gradients = new Gradients(rows.rows(), target.outputs());
     TreeBuilder builder = new TreeBuilder(columns, rows.rows(), gradients, growth, random);
     TreesWriter trees = new TreesWriter(rows, columns, ensemble.start(), ensemble.hasSoftmax());

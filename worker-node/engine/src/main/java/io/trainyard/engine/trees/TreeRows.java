@@ -131,7 +131,8 @@ final class TreeRows {
     return width;
   }
 
-  BinnedColumn[] binned(int bins) {
+  /** Empty if stopped. */
+  Optional<BinnedColumn[]> binned(int bins, BooleanSupplier stopped) {
     BinnedColumn[] columns = new BinnedColumn[width];
     float[] values = new float[rows];
     for (int column = 0; column < width; column++) {
@@ -139,8 +140,11 @@ final class TreeRows {
         values[row] = cells[row * width + column];
       }
       columns[column] = new BinnedColumn(values, bins);
+      if (stopped.getAsBoolean()) {
+        return Optional.empty();
+      }
     }
-    return columns;
+    return Optional.of(columns);
   }
 
   /** The right outputs, row by row. */
