@@ -89,6 +89,9 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     List<String> command =
         List.of(
             java.resolveSibling("keytool").toString(),
+            // It ends before the optimising compiler pays.
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
             "-genkeypair",
             "-alias",
             ALIAS,
