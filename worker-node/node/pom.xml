@@ -116,7 +116,7 @@
       <!-- The simulation runs long enough for the optimising compiler. -->
       <id>long</id>
       <properties>
-        <test.jit>${test.simd}</test.jit>
+        <test.jit>${test.simd} -XX:Tier4InvocationThreshold=50000 -XX:Tier4CompileThreshold=100000</test.jit>
       </properties>
     </profile>
     <profile>

@@ -14,6 +14,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,7 +147,12 @@ class ResumeWithSettingsTest {
   }
 
   private static TrainingJob job(ModelType model, Map<String, Object> settings) {
-    return job(model, new Hyperparameters(model == ModelType.MLP ? 9 : 5, 32, 0.001, 5, settings));
+    Map<String, Object> small = new HashMap<>(settings);
+    small.put("units", List.of(model == ModelType.MLP ? 128 : 16));
+    if (model == ModelType.CNN) {
+      small.put("filters", List.of(8, 8));
+    }
+    return job(model, new Hyperparameters(model == ModelType.MLP ? 9 : 5, 32, 0.001, 5, small));
   }
 
   private static TrainingJob job(ModelType model, Hyperparameters hyperparameters) {

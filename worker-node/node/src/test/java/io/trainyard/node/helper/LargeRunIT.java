@@ -64,6 +64,8 @@ class LargeRunIT {
             "-Dorg.bytedeco.javacpp.maxbytes=1536m",
             "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
             "--add-modules=jdk.incubator.vector",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
             "-cp",
             System.getProperty("java.class.path"),
             LargeRunMain.class.getName(),
