@@ -14,6 +14,12 @@ public final class ClusterOrder implements ClassOrderer {
   /** For a class with a home of its own, during which the shared worker would end for idleness. */
   static final int BEFORE_SHARED = 0;
 
+  /** For a class that reads all runs of a shared cluster. */
+  static final int WHILE_EMPTY = 1;
+
+  /** For the class that leaves a shared cluster unusable. */
+  static final int LAST = Integer.MAX_VALUE;
+
   private static final Comparator<ClassDescriptor> BY_CLUSTER =
       Comparator.comparing(
           test ->

@@ -3,6 +3,7 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.faults.SmallDigitsDataset;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -24,7 +25,7 @@ class IdempotentSubmitIT {
 
   @Test
   void fiftySubmissionsWithOneKeyCreateOneRun() {
-    cluster.storeSyntheticDigits();
+    cluster.storeSmallDigits();
     String key = "fifty-" + System.nanoTime();
 
     List<HttpResponse<String>> answers =
@@ -38,7 +39,7 @@ class IdempotentSubmitIT {
   }
 
   private HttpResponse<String> submit(String key, int epochs) {
-    byte[] body = Json.bytes(Map.of("dataset", "synthetic-digits", "epochs", epochs));
+    byte[] body = Json.bytes(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", epochs));
     return cluster.send(
         cluster
             .request("/send_task/mlp")

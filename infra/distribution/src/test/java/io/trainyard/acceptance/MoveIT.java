@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ItemRequest;
-import io.trainyard.faults.SlowedProcess;
-import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
@@ -35,18 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MoveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final Map<String, Object> TASK =
-      Map.of(
-          "dataset",
-          "synthetic-digits",
-          "epochs",
-          1,
-          "folds",
-          1,
-          "filters",
-          List.of(16, 32),
-          "units",
-          List.of(64));
 
   @TempDir Path folder;
 
@@ -77,7 +64,7 @@ class MoveIT {
 
     assertMovedTo("default", before);
     home.succeed("resume", paused);
-    awaitState(paused, "SUCCEEDED");
+    home.awaitSuccess(paused);
     assertThat(modelOf(paused)).isNotEmpty().isEqualTo(modelOf(whole));
 
     Map<String, JsonNode> inCluster = observe();
@@ -105,31 +92,11 @@ class MoveIT {
         "grid",
         "--epochs",
         "2");
-    home.storeSyntheticDigits();
-    whole = submit();
-    awaitState(whole, "SUCCEEDED");
-    return pauseANewRun();
-  }
-
-  /** The worker is slowed down, so that the request arrives before the end of the short run. */
-  private String pauseANewRun() {
-    long worker =
-        home.status().services().stream()
-            .filter(service -> service.kind() == ServiceKind.WORKER)
-            .flatMap(service -> Stream.ofNullable(service.pid()))
-            .findFirst()
-            .orElseThrow();
-    SlowedProcess slowed = new SlowedProcess(ProcessHandle.of(worker).orElseThrow());
-    try (slowed) {
-      String run = submit();
-      await()
-          .atMost(PATIENCE)
-          .pollInterval(Duration.ofMillis(20))
-          .until(() -> run(run).at("/progress/iteration").asLong() > 0);
-      home.post("/api/v1/runs/" + run + "/pause", Map.of());
-      awaitState(run, "PAUSED");
-      return run;
-    }
+    home.storeSmallDigits();
+    String paused = submit(1000);
+    whole = submit(home.pauseNearItsEnd(paused));
+    home.awaitSuccess(whole);
+    return paused;
   }
 
   private void killAMoveWhileItCopies() {
@@ -209,16 +176,20 @@ class MoveIT {
     return seen;
   }
 
-  private String submit() {
-    HttpResponse<String> answer = home.post("/send_task/CNN", TASK);
+  private String submit(int epochs) {
+    Map<String, Object> task =
+        Map.of(
+            "dataset",
+            SmallDigitsDataset.NAME,
+            "epochs",
+            epochs,
+            "folds",
+            1,
+            "units",
+            List.of(128));
+    HttpResponse<String> answer = home.post("/send_task/MLP", task);
     assertThat(answer.statusCode()).as(answer.body()).isLessThan(300);
     return TestCluster.json(answer).path("runId").asText();
-  }
-
-  private void awaitState(String run, String state) {
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(run(run).path("state").asText()).isEqualTo(state));
   }
 
   private String modelOf(String run) {

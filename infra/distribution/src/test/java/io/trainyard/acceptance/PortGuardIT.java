@@ -29,7 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Another user of the computer tries to take the ports of a cluster while nobody listens there. */
 @Tag("long")
-@OwnCluster
+@OwnCluster(OwnCluster.SHARED)
+@Order(ClusterOrder.LAST)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PortGuardIT {
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);
@@ -39,7 +40,8 @@ class PortGuardIT {
   @BeforeAll
   static void start() {
     assumeTrue(OtherUser.isAvailable(), "acting as another user needs root and setpriv");
-    cluster = TestCluster.start("--workers", "1");
+    cluster = TestCluster.sharedCluster();
+    cluster.succeed("worker", "remove", "worker-2");
   }
 
   @AfterAll

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.faults.SlowedProcess;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OwnCluster(OwnCluster.SHARED)
 class RunControlIT {
   /** More epochs than a worker can train while the tests run. */
-  private static final int MANY_EPOCHS = 10_000;
+  private static final Map<String, Object> ENDLESS = Map.of("epochs", 10_000, "units", List.of(32));
 
   private final TestCluster cluster = TestCluster.sharedCluster();
   private final List<String> active = new ArrayList<>();
@@ -40,9 +41,9 @@ class RunControlIT {
 
   @BeforeAll
   void keepBothWorkersBusy() {
-    cluster.storeSyntheticDigits();
+    cluster.storeSmallDigits();
     for (int worker = 0; worker < 2; worker++) {
-      active.add(send(Map.of("epochs", MANY_EPOCHS)));
+      active.add(send(ENDLESS));
     }
     await()
         .atMost(Duration.ofSeconds(90))
@@ -71,6 +72,17 @@ class RunControlIT {
     await()
         .untilAsserted(
             () -> assertThat(runs).allMatch(run -> run(run).path("endedAt").isTextual()));
+  }
+
+  @Test
+  void bothWorkersTrainAtTheSameTime() {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(cluster.getJson("/api/v1/workers").path("workers"))
+                    .filteredOn(worker -> worker.at("/run/phase").asText().equals("TRAINING"))
+                    .extracting(worker -> worker.at("/run/runId").asText())
+                    .containsExactlyInAnyOrderElementsOf(active));
   }
 
   @Test
@@ -173,7 +185,7 @@ class RunControlIT {
 
   @Test
   void anAddedWorkerTakesARunAndHandsItOverWhenItIsRemoved() {
-    String run = submit(Map.of("epochs", MANY_EPOCHS));
+    String run = submit(ENDLESS);
 
     ShellCommand.Result add = cluster.trainyard("worker", "add");
     assertThat(add.exitCode()).as("%s%s", add.out(), add.err()).isZero();
@@ -216,7 +228,7 @@ class RunControlIT {
 
   private String send(Map<String, Object> settings) {
     Map<String, Object> task = new HashMap<>(settings);
-    task.put("dataset", "synthetic-digits");
+    task.put("dataset", SmallDigitsDataset.NAME);
     return TestCluster.json(cluster.post("/send_task/mlp", task)).path("runId").asText();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.ServiceKind;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -60,8 +61,9 @@ class RunNamesIT {
   }
 
   private String cancelledRun(String name) {
-    cluster.storeSyntheticDigits();
-    Map<String, Object> task = Map.of("dataset", "synthetic-digits", "epochs", 1000, "name", name);
+    cluster.storeSmallDigits();
+    Map<String, Object> task =
+        Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 1000, "name", name);
     String id = TestCluster.json(cluster.post("/send_task/mlp", task)).path("runId").asText();
     cluster.cancel(id);
     await()

@@ -45,7 +45,8 @@ class SameModelsIT {
     embedded.storeSyntheticDigits();
     cluster.storeSyntheticDigits();
 
-    JsonNode run = trainInBoth("synthetic-digits", "mlp", "--epochs", "2", "--workers", "2");
+    JsonNode run =
+        trainInBoth("synthetic-digits", "mlp", "--epochs", "2", "--units", "128", "--workers", "2");
 
     assertThat(run.at("/result/workers").findValuesAsText("workers")).contains("2");
   }

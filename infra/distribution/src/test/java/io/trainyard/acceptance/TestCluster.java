@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestCluster implements AutoCloseable {
   private static final Path ROOT = Path.of("").toAbsolutePath();
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(3);
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
@@ -248,21 +250,45 @@ public final class TestCluster implements AutoCloseable {
     post("/store_mnist_dataset_to_cassandra?source=synthetic", Map.of());
   }
 
+  /** Stores a fifth as many digits, for tests that need only some run. */
+  public void storeSmallDigits() {
+    SmallDigitsDataset.storeIn(home);
+  }
+
   /** Makes sure that a worker runs for the next minute. The embedded mode starts one for a run. */
   void wakeWorker() {
     if (status().isEmbedded()) {
-      storeSyntheticDigits();
+      storeSmallDigits();
       Map<String, Object> task =
-          Map.of("dataset", "synthetic-digits", "epochs", 1, "folds", 1, "units", List.of(8));
+          Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 1, "folds", 1, "units", List.of(8));
       awaitSuccess(json(post("/send_task/mlp", task)).required("runId").asText());
     }
+  }
+
+  /**
+   * Pauses a run that has more epochs than any computer trains meanwhile, and makes it end soon
+   * after its resumption.
+   *
+   * @return its new number of epochs
+   */
+  int pauseNearItsEnd(String run) {
+    String path = "/api/v1/runs/" + run;
+    await().atMost(RUN_TIMEOUT).until(() -> getJson(path).at("/progress/iteration").asLong() > 0);
+    succeed("pause", run);
+    JsonNode paused =
+        await()
+            .atMost(RUN_TIMEOUT)
+            .until(() -> getJson(path), view -> view.path("state").asText().equals("PAUSED"));
+    int epochs = paused.requiredAt("/checkpoint/epoch").asInt() + 1;
+    succeed("steer", run, "--epochs", Integer.toString(epochs));
+    return epochs;
   }
 
   /** Returns the view of the run when it has succeeded. */
   JsonNode awaitSuccess(String run) {
     JsonNode ended =
         await()
-            .atMost(Duration.ofMinutes(3))
+            .atMost(RUN_TIMEOUT)
             .until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
     assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
     return ended;

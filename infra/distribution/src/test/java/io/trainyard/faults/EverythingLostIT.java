@@ -7,7 +7,6 @@ import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TaskRequest;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.Test;
 @InBothModes
 @Tag("fault")
 class EverythingLostIT extends FaultTest {
-  /** With a fixed number of workers, the model stays the same when other runs take the helper. */
-  private static final TaskRequest TASK = FaultTestCluster.taskOnWorkers(2, 8);
 
   EverythingLostIT(Mode mode) {
     super(mode);
@@ -27,9 +24,11 @@ class EverythingLostIT extends FaultTest {
   @Test
   void allRunsExistAfterwardsAndActiveOnesContinue() {
     FaultMeasurement measurement = cluster.measure("all processes killed");
-    String model = cluster.undisturbedModel(TASK);
+    // With a fixed number of workers, the model stays the same when other runs take the helper.
+    ReferenceRun reference = cluster.referenceRun(2);
+    String model = reference.model();
     List<String> datasets = datasetIds();
-    String training = submit(TASK);
+    String training = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(training);
     List<String> others =
         List.of(

@@ -1,5 +1,6 @@
 package io.trainyard.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.acceptance.Mode;
@@ -53,6 +54,7 @@ final class FaultTestCluster implements ObservedCluster {
   private final Mode mode;
   private final ClusterProcesses clusterProcesses;
   private final Map<TaskRequest, String> undisturbedModels = new HashMap<>();
+  private final Map<Integer, ReferenceRun> referenceRuns = new HashMap<>();
   private final ResourceUsage baseLine;
 
   // Replaced at a restart.
@@ -66,9 +68,7 @@ final class FaultTestCluster implements ObservedCluster {
     connect();
     cluster.beforeClose(this::disconnect);
     awaitIdle();
-    client()
-        .datasets()
-        .add(SmallDigitsDataset.in(cluster.home().resolve("digits")), (sent, of) -> {});
+    SmallDigitsDataset.storeIn(cluster.home());
     addDigits(FEW_DIGITS, 5);
     this.baseLine = usageAfterOneRunPerWorker();
   }
@@ -217,11 +217,29 @@ final class FaultTestCluster implements ObservedCluster {
         SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null);
   }
 
-  /** As many iterations as {@link #task(int)}, for a run that may be over at any time. */
+  /** A smaller network, whose checkpoints are cheaper and therefore follow each other sooner. */
   static TaskRequest quickTask(int epochs) {
-    Map<String, Object> small = Map.of("units", List.of(32));
+    return quickTask(epochs, null);
+  }
+
+  private static TaskRequest quickTask(int epochs, @Nullable Integer workers) {
+    Map<String, Object> small = Map.of("units", List.of(64));
     return new TaskRequest(
-        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, null, null, null, null, small);
+        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null, small);
+  }
+
+  /** It trains until the test cancels it or calls {@link #finishAfterEpoch}. */
+  static TaskRequest endlessTask() {
+    return quickTask(10_000);
+  }
+
+  /** A run that goes on for some seconds after its first checkpoint. */
+  ReferenceRun referenceRun(int workers) {
+    return referenceRuns.computeIfAbsent(
+        workers,
+        unused ->
+            ReferenceRun.lasting(
+                Duration.ofSeconds(10), 8, epochs -> quickTask(epochs, workers), runs()));
   }
 
   /** A task of one short epoch, for tests with many runs. */
@@ -290,7 +308,11 @@ final class FaultTestCluster implements ObservedCluster {
 
   /** The metrics of all finished epochs of the run. */
   List<Metric.Epoch> epochs(String run) {
-    return runs().metrics(run).metrics().stream()
+    return epochs(runs(), run);
+  }
+
+  static List<Metric.Epoch> epochs(RunsClient runs, String run) {
+    return runs.metrics(run).metrics().stream()
         .filter(Metric.Epoch.class::isInstance)
         .map(Metric.Epoch.class::cast)
         .toList();
@@ -299,8 +321,11 @@ final class FaultTestCluster implements ObservedCluster {
   /** Makes the run end after its current epoch, and waits until it has succeeded. */
   RunView finishAfterEpoch(String run) {
     RunView now = awaitRun(run, view -> epoch(view) > 0 || view.state().isTerminal(), TIMEOUT);
-    if (!now.state().isTerminal() && !endAfter(run, epoch(now))) {
-      return finishAfterEpoch(run);
+    // The view is as old as the last heartbeat, and further epochs may have begun since.
+    int ahead = 0;
+    while (!now.state().isTerminal() && !endAfter(run, epoch(now) + ahead)) {
+      ahead = 2 * ahead + 1;
+      assertThat(ahead).as("epochs ahead of %s", now).isLessThan(1000);
     }
     RunView end = awaitEnd(run);
     if (end.state() != RunState.SUCCEEDED) {

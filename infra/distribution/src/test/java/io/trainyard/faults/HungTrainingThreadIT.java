@@ -25,7 +25,7 @@ class HungTrainingThreadIT extends FaultTest {
   @Test
   void theRunIsHandedOverAndTheProcessRestarts() throws Exception {
     FaultMeasurement measurement = cluster.measure("training thread hangs");
-    String run = submit(FaultTestCluster.task(900));
+    String run = submit(FaultTestCluster.endlessTask());
     RunView before = cluster.awaitCheckpoint(run);
     String worker = Objects.requireNonNull(before.worker());
     ProcessHandle process = cluster.processes().process(worker);

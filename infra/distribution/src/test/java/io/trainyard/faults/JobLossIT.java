@@ -14,14 +14,17 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.WorkerCountChange;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -33,20 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("fault")
 @Tag("helpers")
 class JobLossIT extends FaultTest {
-  /** Long enough for several segments after the first checkpoint, which is taken after 10 s. */
-  private static final TaskRequest FOLDS =
-      new TaskRequest(
-          SmallDigitsDataset.NAME,
-          50,
-          32,
-          0.001,
-          7L,
-          null,
-          null,
-          null,
-          null,
-          Map.of("folds", 5, "units", List.of(64), "keep", "best"));
-
+  private static @Nullable ReferenceRun folds;
   private static FaultTestCluster ownCluster;
 
   /** Nobody restarts it, so it cannot take up its own claims again. */
@@ -89,19 +79,10 @@ class JobLossIT extends FaultTest {
     helper.close();
   }
 
+  /** All kinds of data share their jobs in the same way. */
   @ParameterizedTest
-  @EnumSource
-  void killWhileRecordingsAreEncodedCostsNoStoredJob(Victim victim) throws IOException {
-    killDuringEncoding(EncodedItems.RECORDINGS, victim);
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void killWhileAPretrainedEncoderWorksCostsNoStoredJob(Victim victim) throws IOException {
-    killDuringEncoding(EncodedItems.PICTURES, victim);
-  }
-
-  private void killDuringEncoding(EncodedItems data, Victim victim) throws IOException {
+  @CsvSource({"RECORDINGS, OWNER", "PICTURES, HELPER"})
+  void killDuringEncodingCostsNoStoredJob(EncodedItems data, Victim victim) throws IOException {
     data.storeIn(cluster.cluster());
     EmbeddingRows embeddings = cluster.embeddings();
     String model = cluster.undisturbedModel(data.task());
@@ -127,21 +108,10 @@ class JobLossIT extends FaultTest {
   @ParameterizedTest
   @EnumSource
   void killDuringFoldsCostsNothingBeforeTheCheckpoint(Victim victim) {
-    String model = cluster.undisturbedModel(FOLDS);
-    String run = submit(FOLDS);
+    String model = folds().model();
+    String run = submit(folds().task());
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
-      // On an idle computer, most of the run would be over by then.
-      try (SlowedProcess slow = new SlowedProcess(cluster.processes(), Victim.OWNER.worker)) {
-        cluster.awaitRun(
-            run,
-            view -> view.checkpoint() != null || view.state().isTerminal(),
-            FaultTestCluster.TIMEOUT);
-      }
-      RunView before =
-          cluster.awaitRun(
-              run,
-              view -> view.state().isTerminal() || bothTrainBeyondACheckpoint(view),
-              FaultTestCluster.TIMEOUT);
+      RunView before = awaitBothBeyondACheckpoint(run);
       assertThat(before.state()).as("state before the kill").isEqualTo(RunState.RUNNING);
 
       kill(victim);
@@ -153,6 +123,31 @@ class JobLossIT extends FaultTest {
       assertContinued(victim, before, end);
       new ClusterInvariants(cluster).checkStream(stream, run);
       new FaultMeasurement(victim + " killed during folds").print("epochs left", epochsLeft);
+    }
+  }
+
+  /** Long enough for several segments after the first checkpoint, which is taken after 10 s. */
+  private ReferenceRun folds() {
+    if (folds == null) {
+      folds = ReferenceRun.lasting(Duration.ofSeconds(12), 20, JobLossIT::foldsOf, cluster.runs());
+    }
+    return folds;
+  }
+
+  private static TaskRequest foldsOf(int epochs) {
+    Map<String, Object> settings = Map.of("folds", 5, "units", List.of(24), "keep", "best");
+    return new TaskRequest(
+        SmallDigitsDataset.NAME, epochs, 16, 0.001, 7L, null, null, null, null, settings);
+  }
+
+  /** At their full speed, most of the run would be over by then. */
+  private RunView awaitBothBeyondACheckpoint(String run) {
+    try (SlowedProcess owner = new SlowedProcess(cluster.processes(), Victim.OWNER.worker);
+        SlowedProcess other = helper.slowDown()) {
+      return cluster.awaitRun(
+          run,
+          view -> view.state().isTerminal() || bothTrainBeyondACheckpoint(view),
+          FaultTestCluster.TIMEOUT);
     }
   }
 

@@ -33,7 +33,7 @@ class MasterLossIT extends FaultTest {
   @Test
   void aRunContinuesWithoutTheMaster() {
     FaultMeasurement measurement = cluster.measure("master killed during a run");
-    String run = submit(FaultTestCluster.task(900));
+    String run = submit(FaultTestCluster.endlessTask());
     RunView before = cluster.awaitCheckpoint(run);
 
     long moment = FaultMeasurement.now();

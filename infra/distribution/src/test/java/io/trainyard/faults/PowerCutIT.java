@@ -24,8 +24,8 @@ class PowerCutIT {
   void aFinishedRunStillHasItsModelAndItsDataset(Mode mode) {
     try (PowerCutDisk disk = PowerCutDisk.mount(temp);
         TestCluster cluster = startOn(disk, mode)) {
-      cluster.storeSyntheticDigits();
-      cluster.succeed("train", "mlp", "--dataset", "synthetic-digits", "--epochs", "1");
+      cluster.storeSmallDigits();
+      cluster.succeed("train", "mlp", "--dataset", SmallDigitsDataset.NAME, "--epochs", "1");
 
       new ClusterProcesses(cluster.home()).killAll();
       disk.cutPower();
@@ -39,7 +39,7 @@ class PowerCutIT {
           .isEqualTo("SUCCEEDED");
       cluster.succeed("model", "download", "last", "-o", temp.resolve("model.zip").toString());
       String data = temp.resolve("data.zip").toString();
-      cluster.succeed("export", "--dataset", "synthetic-digits", "-o", data);
+      cluster.succeed("export", "--dataset", SmallDigitsDataset.NAME, "-o", data);
       cluster.succeed("audit");
     }
   }

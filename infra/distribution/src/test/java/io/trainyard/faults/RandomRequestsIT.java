@@ -9,7 +9,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
-import io.trainyard.contract.run.TaskRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 @Tag("fault")
 @InBothModes
 class RandomRequestsIT extends FaultTest {
-  private static final TaskRequest TASK = FaultTestCluster.task(8);
   private static final int REQUESTS = 25;
 
   RandomRequestsIT(Mode mode) {
@@ -32,8 +30,9 @@ class RandomRequestsIT extends FaultTest {
   @Test
   void aRunThatIsPausedWhenItsWorkerIsKilledResultsInTheSameModel() {
     FaultMeasurement measurement = cluster.measure("pause and worker killed");
-    String model = cluster.undisturbedModel(TASK);
-    String run = submit(TASK);
+    ReferenceRun reference = cluster.referenceRun(1);
+    String model = reference.model();
+    String run = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(run);
 
     Instant moment = Instant.now();
@@ -63,7 +62,7 @@ class RandomRequestsIT extends FaultTest {
   @Test
   void aRunIsCancelledAlthoughItsWorkerWasKilled() {
     FaultMeasurement measurement = cluster.measure("cancel after worker killed");
-    String run = submit(FaultTestCluster.task(500));
+    String run = submit(FaultTestCluster.endlessTask());
     RunView before = cluster.awaitCheckpoint(run);
 
     cluster.processes().kill(Objects.requireNonNull(before.worker()));
@@ -82,9 +81,9 @@ class RandomRequestsIT extends FaultTest {
     FaultMeasurement measurement = cluster.measure("random requests, seed " + seed);
     List<String> runs =
         List.of(
-            submit(FaultTestCluster.task(900)),
-            submit(FaultTestCluster.task(900)),
-            submit(FaultTestCluster.task(900)));
+            submit(FaultTestCluster.endlessTask()),
+            submit(FaultTestCluster.endlessTask()),
+            submit(FaultTestCluster.endlessTask()));
     int rejected = 0;
     for (int i = 0; i < REQUESTS; i++) {
       String run = runs.get(random.nextInt(runs.size()));

@@ -1,18 +1,24 @@
 package io.trainyard.faults;
 
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.data.synthetic.SyntheticDigits;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** IDX files with synthetic digits, so small that an epoch of an MLP takes about a second. */
-final class SmallDigitsDataset {
-  static final String NAME = "small-digits";
+public final class SmallDigitsDataset {
+  public static final String NAME = "small-digits";
   private static final int TRAINING = 12_000;
   private static final int TEST = 1_000;
   private static final int SIDE = 28;
@@ -35,8 +41,19 @@ final class SmallDigitsDataset {
     }
   }
 
-  static NewDataset in(Path folder) {
-    return in(folder, NAME, TRAINING, 11);
+  /** Stores the dataset unless the Trainyard of this home has it. */
+  public static void storeIn(Path home) {
+    try {
+      URI master = new ClusterProcesses(home).address("master-1");
+      String token = TrainyardHome.open(home).token().secret();
+      DatasetsClient datasets =
+          new TrainyardClient(ClientConfig.of(List.of(master), token)).datasets();
+      if (datasets.list().datasets().stream().noneMatch(stored -> stored.name().equals(NAME))) {
+        datasets.add(in(home.resolve("digits"), NAME, TRAINING, 11), (sent, of) -> {});
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static NewDataset.Split split(Path folder, String name, SyntheticDigits digits)

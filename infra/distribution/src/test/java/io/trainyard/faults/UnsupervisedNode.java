@@ -124,6 +124,10 @@ final class UnsupervisedNode implements AutoCloseable {
     return ClusterProcesses.freeze(process.toHandle());
   }
 
+  SlowedProcess slowDown() {
+    return new SlowedProcess(process.toHandle());
+  }
+
   /** A client that sends requests to this node only. */
   TrainyardClient client() {
     Duration timeout = Duration.ofSeconds(10);

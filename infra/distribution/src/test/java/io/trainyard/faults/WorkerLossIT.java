@@ -7,7 +7,6 @@ import io.trainyard.acceptance.Mode;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TaskRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @Tag("fault")
 @InBothModes
 class WorkerLossIT extends FaultTest {
-  private static final TaskRequest TASK = FaultTestCluster.task(8);
 
   WorkerLossIT(Mode mode) {
     super(mode);
@@ -27,8 +25,9 @@ class WorkerLossIT extends FaultTest {
   @Test
   void theRunOfAKilledWorkerContinuesAndResultsInTheSameModel() {
     FaultMeasurement measurement = cluster.measure("worker killed");
-    String model = cluster.undisturbedModel(TASK);
-    String run = submit(TASK);
+    ReferenceRun reference = cluster.referenceRun(1);
+    String model = reference.model();
+    String run = submit(reference.task());
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
       RunView before = cluster.awaitCheckpoint(run);
 
@@ -50,8 +49,9 @@ class WorkerLossIT extends FaultTest {
   @Test
   void aTerminatedWorkerSavesACheckpointAndHandsOverItsRun() {
     FaultMeasurement measurement = cluster.measure("worker terminated");
-    String model = cluster.undisturbedModel(TASK);
-    String run = submit(TASK);
+    ReferenceRun reference = cluster.referenceRun(1);
+    String model = reference.model();
+    String run = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(run);
 
     Instant moment = Instant.now();

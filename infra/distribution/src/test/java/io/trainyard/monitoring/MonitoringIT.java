@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.TestCluster;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.net.URI;
@@ -44,9 +45,11 @@ class MonitoringIT {
     exporters = new FakeExporters();
     prometheus = RealPrometheus.start(program, folder, config());
     await().atMost(LIMIT).until(prometheus::isReady);
-    cluster.storeSyntheticDigits();
+    cluster.storeSmallDigits();
     run =
-        json(cluster.post("/send_task/mlp", Map.of("dataset", "synthetic-digits", "epochs", 500)))
+        json(cluster.post(
+                "/send_task/mlp",
+                Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 10_000, "units", List.of(8))))
             .path("runId")
             .asText();
   }

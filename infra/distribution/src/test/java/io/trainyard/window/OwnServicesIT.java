@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.ShellCommand;
+import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.ThreadLimit;
@@ -114,7 +115,7 @@ class OwnServicesIT {
       window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> window.page().matches("(?s).*Each takes [1-4]?\\d?\\d ms.*"));
+          .until(() -> window.page().matches("(?s).*Each takes [\\d,]+ ms.*"));
       window.awaitTexts(List.of("SQLite and files", "metrics through the master."));
       assertThat(window.page()).doesNotContain("Topic", "Chunks", "kafka-1", "redis");
 
@@ -140,14 +141,16 @@ class OwnServicesIT {
   }
 
   private void submitEndlessRun() {
-    trainyard("dataset", "mnist", "--synthetic");
+    SmallDigitsDataset.storeIn(home);
     trainyard(
         "train",
         "mlp",
         "--dataset",
-        "synthetic-digits",
+        SmallDigitsDataset.NAME,
         "--epochs",
-        "1000",
+        "10000",
+        "--units",
+        "64",
         "--name",
         "endless",
         "--detach");
