@@ -136,7 +136,7 @@
     <!-- Extra JVM options of a module's tests. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
     <!-- How long a test waits for a condition. It only ends a test that hangs, so it suits a busy computer. -->
-    <test.patience>PT60S</test.patience>
+    <test.patience>PT3M</test.patience>
     <!-- JUnit tags of the tests to run: all but these two groups, which have a profile each. -->
     <test.groups/>
     <test.excludedGroups>long,fault</test.excludedGroups>

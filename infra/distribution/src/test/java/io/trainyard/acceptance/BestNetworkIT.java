@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,8 @@ class BestNetworkIT {
             4,
             "patience",
             2,
+            "units",
+            List.of(128, 64),
             "workers",
             1);
     String run = runId(cluster.post("/send_task/mlp", task));

@@ -70,10 +70,7 @@ class EmbeddedIT {
   @Test
   @Order(2)
   void theIdleWorkerEndsAndTheStatusTellsTheTruth() {
-    await()
-        .atMost(Duration.ofSeconds(150))
-        .pollInterval(Duration.ofSeconds(1))
-        .until(() -> names().equals(List.of("master-1")));
+    await().pollInterval(Duration.ofSeconds(1)).until(() -> names().equals(List.of("master-1")));
 
     JsonNode status = home.succeed("status", "--json").json();
     assertThat(status.at("/cluster/name").asText()).isEqualTo("embedded");

@@ -56,6 +56,8 @@ class ExportIT {
     succeeds("note", run, "keep this");
     succeeds("model", "label", run, "production");
     JsonNode exported = json("/api/v1/runs/" + run);
+    // The stream ends after the last line of the log.
+    assertThat(cluster.get("/logs/stream?run=" + run).body()).contains("event: end");
     String metrics = cluster.get("/api/v1/runs/" + run + "/metrics").body();
     String logs = cluster.get("/api/v1/runs/" + run + "/logs").body();
     Path file = folder.resolve("run.zip");

@@ -1,6 +1,7 @@
 package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.faults.SmallDigitsDataset;
@@ -30,8 +31,14 @@ class FoldsIT {
   }
 
   @Test
-  void theModelIsTheSameAfterAPause() {
+  void aHelperJoinsAfterAPauseAndTheModelIsTheSame() {
     String run = submit(1000, "best");
+    cluster.pause(run);
+    cluster.succeed("resume", run);
+    await()
+        .until(
+            () ->
+                cluster.getJson("/api/v1/runs/" + run).at("/progress/workers/speeds").size() == 2);
     int epochs = cluster.pauseNearItsEnd(run);
     cluster.succeed("resume", run);
     JsonNode paused = cluster.awaitSuccess(run);
@@ -39,7 +46,7 @@ class FoldsIT {
     JsonNode undisturbed = cluster.awaitSuccess(submit(epochs, "best"));
 
     assertThat(undisturbed.at("/result/testAccuracy").asDouble()).isGreaterThan(0.8);
-    assertThat(paused.path("attempts")).hasSize(2);
+    assertThat(paused.path("attempts")).hasSize(3);
     assertThat(paused.at("/attempts/1/resumedFrom").asLong()).isPositive();
     assertThat(paused.at("/result/modelId")).isEqualTo(undisturbed.at("/result/modelId"));
   }
@@ -69,7 +76,7 @@ class FoldsIT {
             "folds",
             5,
             "units",
-            List.of(64),
+            List.of(32),
             "keep",
             keep);
     String run = TestCluster.json(cluster.post("/send_task/MLP", task)).required("runId").asText();

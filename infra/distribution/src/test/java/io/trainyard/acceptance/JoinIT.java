@@ -39,10 +39,12 @@ class JoinIT {
 
         // Both workers train this run, which a command on the joined computer submits.
         succeed(joining, "dataset", "mnist", "--synthetic");
-        JsonNode run =
-            succeed(joining, "train", "mlp", "--dataset", "synthetic-digits", "--json").lastJson();
-        assertThat(run.findValue("state").asText()).isEqualTo("SUCCEEDED");
-        JsonNode shown = succeed(sharing, "show", "last", "--json").json();
+        // On busy cores, a helper may gain nothing for a while, and is then not taken.
+        JsonNode shown =
+            await()
+                .atMost(MINUTES.multipliedBy(3))
+                .until(
+                    () -> train(joining, sharing), run -> run.at("/result/computers").size() > 1);
         assertThat(shown.path("worker").asText()).as("starts at the data").isEqualTo("worker-1");
         assertThat(shown.at("/result/computers/1/computer").asText()).isEqualTo("laptop");
 
@@ -63,6 +65,13 @@ class JoinIT {
         sharing.trainyard("down");
       }
     }
+  }
+
+  private static JsonNode train(Computer joining, Computer sharing) {
+    JsonNode run =
+        succeed(joining, "train", "mlp", "--dataset", "synthetic-digits", "--json").lastJson();
+    assertThat(run.findValue("state").asText()).isEqualTo("SUCCEEDED");
+    return succeed(sharing, "show", "last", "--json").json();
   }
 
   /** Returns the command for the other computer. */

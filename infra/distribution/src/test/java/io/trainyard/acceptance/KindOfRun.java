@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.encoder.Encoder;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,11 +117,9 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
     String run =
         TestCluster.json(cluster.post("/send_task/mlp", endless)).required("runId").asText();
     String path = "/api/v1/runs/" + run;
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> cluster.get(path + "/metrics").body().contains("\"trainLoss\""));
+    await().until(() -> cluster.get(path + "/metrics").body().contains("\"trainLoss\""));
     cluster.cancel(run);
-    await().atMost(Duration.ofMinutes(1)).until(() -> cluster.getJson(path).has("endedAt"));
+    await().until(() -> cluster.getJson(path).has("endedAt"));
     return run;
   }
 

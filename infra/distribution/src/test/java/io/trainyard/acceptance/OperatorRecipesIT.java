@@ -8,7 +8,6 @@ import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -90,7 +89,6 @@ class OperatorRecipesIT {
         .isEqualTo(401);
     assertThat(cluster.get("/api/v1/datasets").body()).contains(DATASET);
     await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> {
               JsonNode health = cluster.getJson("/health");

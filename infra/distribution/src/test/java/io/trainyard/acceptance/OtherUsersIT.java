@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
 /**
  * What another user of the same computer can reach: every port, but none of the secrets. If the
@@ -56,13 +55,9 @@ class OtherUsersIT {
     this.cluster = mode.shared();
   }
 
-  @BeforeParameterizedClassInvocation
-  static void includeAWorker(Mode mode) {
-    mode.shared().wakeWorker();
-  }
-
   private List<InetSocketAddress> ports() throws IOException {
     assumeTrue(Files.exists(Path.of("/proc/net/tcp")), "finding open ports needs Linux");
+    cluster.wakeWorker();
     long supervisor =
         new ObjectMapper()
             .readTree(cluster.home().resolve("supervisor.json").toFile())
@@ -95,6 +90,7 @@ class OtherUsersIT {
 
   @Test
   void nodesAnswerOnlyTheOpenRoutesWithoutTheToken() throws IOException {
+    cluster.wakeWorker();
     List<String> nodes = new ArrayList<>(cluster.services(ServiceKind.MASTER));
     nodes.addAll(cluster.services(ServiceKind.WORKER));
     try (OtherUserRequests stranger = new OtherUserRequests()) {

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +44,7 @@ class RunControlIT {
     for (int worker = 0; worker < 2; worker++) {
       active.add(send(ENDLESS));
     }
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .untilAsserted(() -> assertThat(active).allMatch(run -> state(run).equals("RUNNING")));
+    await().untilAsserted(() -> assertThat(active).allMatch(run -> state(run).equals("RUNNING")));
     // These runs only fill the slots, and would take both cores from the tests.
     cluster.status().services().stream()
         .filter(service -> service.kind() == ServiceKind.WORKER)
@@ -171,7 +168,6 @@ class RunControlIT {
     String run = active.get(0);
 
     await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> assertThat(run(run).at("/checkpoint/iteration").asLong()).isPositive());
     ShellCommand.Result predict = cluster.trainyard("predict", run, picture, "--json");
@@ -190,9 +186,7 @@ class RunControlIT {
     ShellCommand.Result add = cluster.trainyard("worker", "add");
     assertThat(add.exitCode()).as("%s%s", add.out(), add.err()).isZero();
     assertThat(add.out()).contains("worker-3 is up at http://127.0.0.1:");
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> assertThat(state(run)).isEqualTo("RUNNING"));
+    await().untilAsserted(() -> assertThat(state(run)).isEqualTo("RUNNING"));
     assertThat(run(run).path("worker").asText()).isEqualTo("worker-3");
     ShellCommand.Result remove = cluster.trainyard("worker", "remove", "worker-3");
     assertThat(remove.exitCode()).as("%s%s", remove.out(), remove.err()).isZero();

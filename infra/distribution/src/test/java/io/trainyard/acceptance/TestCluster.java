@@ -22,7 +22,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestCluster implements AutoCloseable {
   private static final Path ROOT = Path.of("").toAbsolutePath();
-  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(3);
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
@@ -272,24 +270,23 @@ public final class TestCluster implements AutoCloseable {
    * @return its new number of epochs
    */
   int pauseNearItsEnd(String run) {
-    String path = "/api/v1/runs/" + run;
-    await().atMost(RUN_TIMEOUT).until(() -> getJson(path).at("/progress/iteration").asLong() > 0);
-    succeed("pause", run);
-    JsonNode paused =
-        await()
-            .atMost(RUN_TIMEOUT)
-            .until(() -> getJson(path), view -> view.path("state").asText().equals("PAUSED"));
-    int epochs = paused.requiredAt("/checkpoint/epoch").asInt() + 1;
+    int epochs = pause(run).requiredAt("/checkpoint/epoch").asInt() + 1;
     succeed("steer", run, "--epochs", Integer.toString(epochs));
     return epochs;
+  }
+
+  /** Pauses a run as soon as it trains, and returns its view. */
+  JsonNode pause(String run) {
+    String path = "/api/v1/runs/" + run;
+    await().until(() -> getJson(path).at("/progress/iteration").asLong() > 0);
+    succeed("pause", run);
+    return await().until(() -> getJson(path), view -> view.path("state").asText().equals("PAUSED"));
   }
 
   /** Returns the view of the run when it has succeeded. */
   JsonNode awaitSuccess(String run) {
     JsonNode ended =
-        await()
-            .atMost(RUN_TIMEOUT)
-            .until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
+        await().until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
     assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
     return ended;
   }

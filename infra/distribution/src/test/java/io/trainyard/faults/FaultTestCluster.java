@@ -318,7 +318,9 @@ final class FaultTestCluster implements ObservedCluster {
         .toList();
   }
 
-  /** Makes the run end after its current epoch, and waits until it has succeeded. */
+  /**
+   * Makes the run end after its current epoch or soon after it, and waits until it has succeeded.
+   */
   RunView finishAfterEpoch(String run) {
     RunView now = awaitRun(run, view -> epoch(view) > 0 || view.state().isTerminal(), TIMEOUT);
     // The view is as old as the last heartbeat, and further epochs may have begun since.

@@ -225,7 +225,9 @@ class HelperLossIT extends ThreeWorkersTest {
     return cluster.login().in("redis://127.0.0.1:" + port);
   }
 
+  /** Longer, because the fourth worker has a new JVM. */
   private static String submitForFourWorkers() {
-    return submit(ModelType.MLP, task(undisturbed.epochs(), 48, WORKERS + 1, SMALL_MLP));
+    return submit(
+        ModelType.MLP, task(Math.max(10, undisturbed.epochs()), 48, WORKERS + 1, SMALL_MLP));
   }
 }

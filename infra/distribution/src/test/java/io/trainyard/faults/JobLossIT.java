@@ -81,7 +81,7 @@ class JobLossIT extends FaultTest {
 
   /** All kinds of data share their jobs in the same way. */
   @ParameterizedTest
-  @CsvSource({"RECORDINGS, OWNER", "PICTURES, HELPER"})
+  @CsvSource({"PICTURES, OWNER", "RECORDINGS, HELPER"})
   void killDuringEncodingCostsNoStoredJob(EncodedItems data, Victim victim) throws IOException {
     data.storeIn(cluster.cluster());
     EmbeddingRows embeddings = cluster.embeddings();

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @OwnCluster(OwnCluster.SHARED)
 class MonitoringIT {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String RANGE = "20s";
 
   @TempDir static Path folder;
@@ -44,7 +42,7 @@ class MonitoringIT {
     cluster = TestCluster.sharedCluster();
     exporters = new FakeExporters();
     prometheus = RealPrometheus.start(program, folder, config());
-    await().atMost(LIMIT).until(prometheus::isReady);
+    await().until(prometheus::isReady);
     cluster.storeSmallDigits();
     run =
         json(cluster.post(
@@ -72,7 +70,7 @@ class MonitoringIT {
     List<String> selectors =
         PromQlExpression.all().stream().flatMap(PromQlExpression::selectors).distinct().toList();
 
-    await().atMost(LIMIT).untilAsserted(() -> assertThat(selectors).allMatch(prometheus::has));
+    await().untilAsserted(() -> assertThat(selectors).allMatch(prometheus::has));
   }
 
   @Test
@@ -86,7 +84,6 @@ class MonitoringIT {
           .isEqualTo("success");
     }
     await()
-        .atMost(LIMIT)
         .untilAsserted(
             () ->
                 assertThat(all.stream().filter(PromQlExpression::shown))
@@ -95,7 +92,7 @@ class MonitoringIT {
 
   @Test
   void anUnknownNameIsNotFound() {
-    await().atMost(LIMIT).until(() -> prometheus.has("trainyard_workers"));
+    await().until(() -> prometheus.has("trainyard_workers"));
 
     assertThat(prometheus.has("trainyard_worker")).isFalse();
     assertThat(prometheus.query("sum by node (up)").path("status").asText()).isEqualTo("error");

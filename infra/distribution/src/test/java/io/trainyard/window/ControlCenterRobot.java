@@ -35,7 +35,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /** Operates the control center with keys and mouse, and reads the text of its page. */
 final class ControlCenterRobot implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofMinutes(4);
+  private static final Duration LIMIT = Duration.ofMinutes(6);
 
   private final FxRobot robot = new FxRobot();
   private final DesktopApp program;

@@ -12,7 +12,6 @@ import io.trainyard.localcluster.launch.ThreadLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,9 +112,7 @@ class OwnServicesIT {
       window.click(".card.pickable");
       window.awaitTexts(List.of("Training loss"));
       window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> window.page().matches("(?s).*Each takes [\\d,]+ ms.*"));
+      await().until(() -> window.page().matches("(?s).*Each takes [\\d,]+ ms.*"));
       window.awaitTexts(List.of("SQLite and files", "metrics through the master."));
       assertThat(window.page()).doesNotContain("Topic", "Chunks", "kafka-1", "redis");
 
@@ -165,7 +162,7 @@ class OwnServicesIT {
   }
 
   private void awaitEnd() {
-    await().atMost(Duration.ofMinutes(2)).until(() -> !isRunning());
+    await().until(() -> !isRunning());
   }
 
   /** False as soon as a stop has been requested. */

@@ -63,6 +63,9 @@ class ResumeWithSettingsTest {
             before(3 * PER_EPOCH + 2),
             (phase, training, asked) -> phase == TrainingPhase.TEST);
 
+    assertThat(expected.epochs() < job.hyperparameters().epochs())
+        .as("stopped early")
+        .isEqualTo(settings.containsKey("patience"));
     assertThat(interrupted.reports()).isEqualTo(whole.reports());
     assertSame(resumed, expected);
   }
