@@ -36,7 +36,8 @@ class SimulationTest {
   }
 
   private static void assertInvariantsHold(LongStream seeds) {
-    List<Simulation.Report> reports = seeds.mapToObj(SimulationTest::withFaults).toList();
+    List<Simulation.Report> reports =
+        seeds.parallel().mapToObj(SimulationTest::withFaults).toList();
 
     assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")

@@ -1,7 +1,6 @@
 package io.trainyard.data.table.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -85,12 +84,9 @@ class ParquetWritersIT {
       for (int i = 0; i < rows.size(); i++) {
         JsonNode value = column.getValue().get(i);
         String cell = rows.get(i).getOrDefault(column.getKey(), "no such column");
-        // An assertion for each of four million cells would take longer than reading them.
-        if (!(value.isNumber()
-            ? Double.valueOf(cell).equals(value.asDouble())
-            : cell.equals(value.asText()))) {
-          fail("%s, column %s, row %d: %s instead of %s", table, column.getKey(), i, cell, value);
-        }
+        assertThat(value.isNumber() ? (Object) Double.valueOf(cell) : cell)
+            .as("%s, column %s, row %d", table, column.getKey(), i)
+            .isEqualTo(value.isNumber() ? (Object) value.asDouble() : value.asText());
       }
     }
   }
