@@ -74,7 +74,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
     return (long) Math.min(heap, LARGEST_HEAP_MIB) << 20;
   }
 
-  List<String> workerFlags(Path natives, ThreadLimit limit) {
+  public List<String> workerFlags(Path natives, ThreadLimit limit) {
     return flags(
         natives,
         // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
@@ -118,6 +118,8 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
+            // Only optimised code decrypts a download with the processor's AES instructions.
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004",
             "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",
             "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
