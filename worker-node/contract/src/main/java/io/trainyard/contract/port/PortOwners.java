@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,8 @@ public final class PortOwners {
   }
 
   private boolean isTakenByAnotherUser(InetSocketAddress address) throws IOException {
-    Optional<List<TcpSocket>> sockets = sockets(address.getPort());
+    // Linux lists the listeners first, and takes milliseconds to find all connections.
+    Optional<List<TcpSocket>> sockets = sockets(address.getPort(), TcpSocket::isListener);
     return sockets.isPresent() && !areTrusted(TcpSocket.listenersOn(address, sockets.get()));
   }
 
@@ -82,7 +84,7 @@ public final class PortOwners {
    * @param peer the address of the other end, where this program has connected to
    */
   public boolean isOwnPeer(InetSocketAddress own, InetSocketAddress peer) throws IOException {
-    Optional<List<TcpSocket>> sockets = sockets(peer.getPort());
+    Optional<List<TcpSocket>> sockets = sockets(peer.getPort(), line -> true);
     if (sockets.isEmpty()) {
       return true;
     }
@@ -118,21 +120,25 @@ public final class PortOwners {
     return processes.resolve("self");
   }
 
-  /** The sockets with this port at one of their ends. Empty if this system does not list them. */
-  private Optional<List<TcpSocket>> sockets(int port) throws IOException {
+  /**
+   * The sockets with this port at one of their ends. Empty if this system does not list them.
+   *
+   * @param readOn whether to read a list beyond this line
+   */
+  private Optional<List<TcpSocket>> sockets(int port, Predicate<String> readOn) throws IOException {
     List<TcpSocket> sockets = new ArrayList<>();
     boolean listed = false;
     for (String list : List.of("net/tcp", "net/tcp6")) {
-      listed |= addSockets(processes.resolve(list), port, sockets);
+      listed |= addSockets(processes.resolve(list), port, readOn, sockets);
     }
     return listed ? Optional.of(sockets) : Optional.empty();
   }
 
   /** Returns false if the system has no such list, hides it, or leaves it empty. */
-  private static boolean addSockets(Path list, int port, List<TcpSocket> sockets)
-      throws IOException {
+  private static boolean addSockets(
+      Path list, int port, Predicate<String> readOn, List<TcpSocket> sockets) throws IOException {
     try (BufferedReader lines = Files.newBufferedReader(list)) {
-      return lines.readLine() != null && addSockets(lines, port, sockets);
+      return lines.readLine() != null && addSockets(lines, port, readOn, sockets);
     } catch (NoSuchFileException | AccessDeniedException e) {
       return false;
     }
@@ -142,7 +148,8 @@ public final class PortOwners {
    * Parses only lines with the port, because a busy computer has many thousands of sockets. Returns
    * false if there is no line.
    */
-  private static boolean addSockets(BufferedReader lines, int port, List<TcpSocket> sockets)
+  private static boolean addSockets(
+      BufferedReader lines, int port, Predicate<String> readOn, List<TcpSocket> sockets)
       throws IOException {
     String mark = ":%04X ".formatted(port);
     boolean any = false;
@@ -150,6 +157,9 @@ public final class PortOwners {
       any = true;
       if (line.contains(mark)) {
         sockets.add(TcpSocket.parse(line));
+      }
+      if (!readOn.test(line)) {
+        break;
       }
     }
     return any;

@@ -38,6 +38,11 @@ record TcpSocket(
         Long.parseUnsignedLong(fields[9]));
   }
 
+  /** Whether a line has the state {@link #LISTENING}. No other field can look like it. */
+  static boolean isListener(String line) {
+    return line.contains(" 0A ");
+  }
+
   /** Linux writes the bytes of an address as numbers of 32 bits, in the order of the processor. */
   private static InetSocketAddress address(String text) {
     int colon = text.indexOf(':');

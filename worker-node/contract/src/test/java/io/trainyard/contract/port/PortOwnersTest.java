@@ -85,6 +85,15 @@ class PortOwnersTest {
   }
 
   @Test
+  void looksForAListenerAmongAllListenersButNotAmongTheConnections() throws IOException {
+    write(listening(CLIENT, own), listening(REDIS, other), accepted(own));
+    Files.writeString(
+        processes.resolve("net/tcp"), "unreadable:18EB line\n", StandardOpenOption.APPEND);
+
+    assertThat(new PortOwners(processes).isTakenByAnotherUser("127.0.0.1", 6379)).isTrue();
+  }
+
+  @Test
   void aListThatTheSystemHidesCountsAsMissing() throws IOException {
     write(listening(REDIS, other));
     Path list = processes.resolve("net/tcp");

@@ -5,6 +5,7 @@ import io.trainyard.data.threads.ComputeThreads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ public final class Batch {
 
   private final int capacity;
   private final int[] featureOrder;
+  private final boolean keepsOrder;
   private final float[] features;
   private double[] labels;
   private int labelValues = 1;
@@ -32,6 +34,7 @@ public final class Batch {
     this.capacity = capacity;
     this.limit = capacity;
     this.featureOrder = featureOrder.clone();
+    this.keepsOrder = IntStream.range(0, featureOrder.length).allMatch(i -> featureOrder[i] == i);
     this.features = new float[Math.multiplyExact(capacity, featureOrder.length)];
     this.labels = new double[capacity];
   }
@@ -96,10 +99,12 @@ public final class Batch {
     for (int i = from; i < to; i++) {
       Source source = uncopied.get(i);
       int offset = (items - uncopied.size() + i) * featureOrder.length;
-      if (changing == null) {
-        source.chunk.copyItem(source.index, featureOrder, features, offset);
-      } else {
+      if (changing != null) {
         changing.copyItem(source.chunk, source.index, featureOrder, features, offset);
+      } else if (keepsOrder && source.chunk.hasFloats()) {
+        source.chunk.copyFloats(source.index, features, offset, featureOrder.length);
+      } else {
+        source.chunk.copyItem(source.index, featureOrder, features, offset);
       }
     }
   }

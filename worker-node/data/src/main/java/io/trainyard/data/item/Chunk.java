@@ -74,7 +74,7 @@ public final class Chunk {
   public ItemContent content(int index) {
     float[] numbers = new float[itemBytes / format.bytes()];
     if (format == NumberFormat.FLOAT) {
-      item(index).asFloatBuffer().get(numbers);
+      copyFloats(index, numbers, 0, numbers.length);
     } else {
       copyBytes(index, numbers);
     }
@@ -112,6 +112,16 @@ public final class Chunk {
     for (int i = 0; i < order.length; i++) {
       into[offset + i] = SCALED[raw[from + order[i]] & 0xFF];
     }
+  }
+
+  /** Whether {@link #copyFloats} can read its items. */
+  boolean hasFloats() {
+    return format == NumberFormat.FLOAT;
+  }
+
+  /** Writes the first floats of an item in their order, many times faster than one by one. */
+  void copyFloats(int index, float[] into, int offset, int count) {
+    buffer.slice(start(index) + labels.bytes(), itemBytes).asFloatBuffer().get(into, offset, count);
   }
 
   /** Writes a picture's bytes as floats from 0 to 1, in the item's order. */

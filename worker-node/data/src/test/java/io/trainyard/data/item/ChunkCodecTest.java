@@ -79,6 +79,10 @@ class ChunkCodecTest {
 
     assertThat(batch.features()).containsExactly(2e20f, -1.5f, 7, 0.25f);
     assertThat(batch.labels()).containsExactly(1, 2);
+    Batch inOrder = new Batch(2, new int[] {0, 1});
+    inOrder.add(chunk, 1);
+    inOrder.add(chunk, 0);
+    assertThat(inOrder.features()).containsExactly(0.25f, 7, -1.5f, 2e20f);
     assertThat(chunk.item(1).getFloat()).isEqualTo(0.25f);
     assertThat(floats.itemsPerChunk()).isEqualTo(500_000);
   }
