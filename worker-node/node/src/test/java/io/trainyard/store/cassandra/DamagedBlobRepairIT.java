@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.codec.Json;
@@ -17,7 +18,6 @@ import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
-import io.trainyard.store.cassandra.BlobPartTable.StoredPart;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.table.DatasetTable;
 import io.trainyard.store.testing.CassandraTables;
@@ -30,10 +30,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,21 +91,40 @@ class DamagedBlobRepairIT {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** While the keyspace has one replica, a write reaches only the first node. */
+  /**
+   * While the keyspace has one replica, a write reaches only one node. A busy node learns late of
+   * each change, and may damage both, so this can take several tries.
+   */
   private void damageOneReplica(String id, boolean forged) {
-    copies(1);
-    flip(id, forged);
-    copies(2);
-    // A busy node learns late that it has a replica again, and until then returns the other one.
-    await().untilAsserted(() -> assertThat(rightCopies(id)).isEqualTo(1));
+    ByteBuffer intact = secondPart(noise(seedOf(id)));
+    await()
+        .ignoreException(ConditionTimeoutException.class)
+        .untilAsserted(
+            () -> {
+              writeSecondPart(id, intact, intact);
+              copies(1);
+              flip(id, forged);
+              copies(2);
+              await().atMost(Duration.ofSeconds(15)).until(() -> rightCopies(id) == 1);
+            });
   }
 
   private void copies(int replicas) {
-    CassandraTables.execute(
-        session,
+    execute(
         "ALTER KEYSPACE trainyard WITH replication ="
             + " {'class': 'NetworkTopologyStrategy', 'dc1': %d}".formatted(replicas));
     await().until(() -> tokenMapSays(replicas));
+  }
+
+  /** Always through the same node, which knows its own change of the keyspace at once. */
+  private void execute(String cql, Object... values) {
+    Node first = new TreeMap<>(session.driver().getMetadata().getNodes()).firstEntry().getValue();
+    session
+        .driver()
+        .execute(
+            SimpleStatement.newInstance(cql, values)
+                .setNode(first)
+                .setTimeout(Duration.ofMinutes(1)));
   }
 
   private boolean tokenMapSays(int replicas) {
@@ -119,21 +139,19 @@ class DamagedBlobRepairIT {
   }
 
   private void flip(String id, boolean forged) {
-    StoredPart part = new BlobPartTable(session).readFrom(someReplica(id), id, 0).get(1);
-    byte[] damaged = Checksums.toArray(Objects.requireNonNull(part).bytes()).clone();
-    damaged[1000] ^= 1;
-    ByteBuffer bytes = ByteBuffer.wrap(damaged);
-    session
-        .driver()
-        .execute(
-            "INSERT INTO trainyard.blob_parts (blob_id, part, bytes, crc32c) VALUES (?, 1, ?, ?)",
-            id,
-            bytes,
-            forged ? Checksums.crc32c(bytes) : part.crc32c());
+    ByteBuffer intact = secondPart(noise(seedOf(id)));
+    byte[] bytes = Checksums.toArray(intact).clone();
+    bytes[1000] ^= 1;
+    ByteBuffer damaged = ByteBuffer.wrap(bytes);
+    writeSecondPart(id, damaged, forged ? damaged : intact);
   }
 
-  private Node someReplica(String id) {
-    return session.replicasOf(id).iterator().next();
+  private void writeSecondPart(String id, ByteBuffer bytes, ByteBuffer checksummed) {
+    execute(
+        "INSERT INTO trainyard.blob_parts (blob_id, part, bytes, crc32c) VALUES (?, 1, ?, ?)",
+        id,
+        bytes,
+        Checksums.crc32c(checksummed));
   }
 
   /** Number of replicas on which part 1 is intact. */
