@@ -110,9 +110,7 @@ class GuidesIT {
 
   /** It has the libraries of the client. */
   private static String python() {
-    String cache =
-        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-    Path python = Path.of(cache, "trainyard/client-python/bin/python");
+    Path python = RealWeights.CACHE.resolve("client-python/bin/python");
     assumeTrue(
         Files.isExecutable(python) || System.getenv(RealWeights.REQUIRED) != null,
         "The test needs " + python + ", which worker-node/client-python/check installs.");

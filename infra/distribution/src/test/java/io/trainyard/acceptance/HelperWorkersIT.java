@@ -3,6 +3,7 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.faults.SmallDigitsDataset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,10 @@ class HelperWorkersIT {
 
   @Test
   void aWorkerOfTheSameComputerDoesNotHelpUnasked() {
-    cluster.storeSyntheticDigits();
+    cluster.storeSmallDigits();
 
     JsonNode ended =
-        cluster.awaitSuccess(submit(Map.of("dataset", "synthetic-digits", "epochs", 1)));
+        cluster.awaitSuccess(submit(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 3)));
 
     assertThat(ended.path("result").has("workers")).as(ended.toString()).isFalse();
   }

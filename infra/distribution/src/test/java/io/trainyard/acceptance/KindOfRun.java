@@ -125,7 +125,8 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
 
   /** Small batches make a trial last long enough for the master to stop it. */
   private static String searchForAStoppedTrial(TestCluster cluster, String dataset) {
-    String options = " --set learning-rate=0.000001..0.01 --runs 6 --epochs 27 --batch-size 2";
+    String options =
+        " --set learning-rate=0.000001..0.01 --runs 6 --epochs 27 --batch-size 2 --folds 1";
     ShellCommand.Result search = command(cluster, "search mlp --name " + SEARCH + options, dataset);
     assertThat(search.exitCode()).as(search.err()).isZero();
     JsonNode trials = cluster.getJson("/api/v1/searches/" + SEARCH).path("trials");

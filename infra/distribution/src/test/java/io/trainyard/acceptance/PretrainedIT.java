@@ -25,7 +25,7 @@ class PretrainedIT {
     Path shapes = drawn.folder(folder.resolve("shapes"));
 
     String first = succeed("train", shapes.toString(), "--name", "shapes-first").out();
-    Result second = succeed("train", shapes.toString(), "--json");
+    Result second = succeed("train", shapes.toString(), "--epochs", "1", "--json");
 
     assertThat(first)
         .contains(

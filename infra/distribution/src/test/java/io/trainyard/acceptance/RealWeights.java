@@ -14,9 +14,22 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The published weights of encoders, which a test cluster has to download. */
+/** The published weights of encoders, which a test cluster finds in the cache or downloads. */
 public final class RealWeights {
   static final String REQUIRED = "TRAINYARD_TEST_REQUIRE_WEIGHTS";
+
+  static final String FOLDER_VARIABLE = "TRAINYARD_WEIGHTS_DIR";
+
+  /** Where the checks keep their downloads. */
+  static final Path CACHE =
+      Path.of(
+          System.getenv()
+              .getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
+          "trainyard");
+
+  /** The tests of the engine fill it. */
+  static final String FOLDER =
+      System.getenv().getOrDefault(FOLDER_VARIABLE, CACHE.resolve("weights").toString());
 
   private RealWeights() {}
 
@@ -31,6 +44,10 @@ public final class RealWeights {
 
   /** The bytes of a file, for a hub of the test's own. Skips the test if they cannot be had. */
   static byte[] download(WeightsFile file, Path folder) throws IOException, InterruptedException {
+    Path cached = Path.of(FOLDER, file.sha256());
+    if (Files.exists(cached)) {
+      return Files.readAllBytes(cached);
+    }
     String hub = System.getenv().getOrDefault("HF_ENDPOINT", WeightsFile.USUAL_HUB);
     URI address = Downloader.address(file.address(hub, file.revision()));
     Path target = folder.resolve(file.sha256());

@@ -59,7 +59,7 @@ final class ReleasedClient {
     List<String> classPath = new ArrayList<>(List.of("classes", CONTRACT + "/resources"));
     classPath.addAll(jars("jackson-.*"));
     List<String> java = new ArrayList<>(List.of(jdkTool("java"), "-XX:TieredStopAtLevel=1"));
-    java.addAll(List.of("-cp", String.join(File.pathSeparator, classPath)));
+    java.addAll(List.of("-XX:+UseSerialGC", "-cp", String.join(File.pathSeparator, classPath)));
     java.add("-Dmaster=" + cluster.master());
     java.add("-DauthHeader=" + cluster.home().resolve("auth-header"));
     java.add(program);

@@ -72,6 +72,8 @@ class ReleasedClientIT {
   @BeforeAll
   static void createEmbeddedRun(@TempDir Path data) throws IOException {
     embedded = TestCluster.embedded(Map.of());
+    // An added worker stays, and need not start again for each release.
+    embedded.succeed("worker", "add");
     KindOfRun kind = KindOfRun.named(PICTURE_RUN);
     TinyDataset.TABLE.storeIn(embedded, data);
     embeddedRun = kind.creation().create(embedded, kind.dataset().storeIn(embedded, data));

@@ -66,9 +66,7 @@ class RunControlIT {
 
   private void cancel(List<String> runs) {
     runs.forEach(cluster::cancel);
-    await()
-        .untilAsserted(
-            () -> assertThat(runs).allMatch(run -> run(run).path("endedAt").isTextual()));
+    await().untilAsserted(() -> assertThat(runs).allMatch(run -> state(run).equals("CANCELLED")));
   }
 
   @Test

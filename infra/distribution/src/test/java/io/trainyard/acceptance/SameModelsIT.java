@@ -3,6 +3,7 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.faults.SmallDigitsDataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,11 +43,12 @@ class SameModelsIT {
 
   @Test
   void ofARunForTwoWorkers() {
-    embedded.storeSyntheticDigits();
-    cluster.storeSyntheticDigits();
+    embedded.storeSmallDigits();
+    cluster.storeSmallDigits();
 
     JsonNode run =
-        trainInBoth("synthetic-digits", "mlp", "--epochs", "2", "--units", "128", "--workers", "2");
+        trainInBoth(
+            SmallDigitsDataset.NAME, "mlp", "--epochs", "2", "--units", "128", "--workers", "2");
 
     assertThat(run.at("/result/workers").findValuesAsText("workers")).contains("2");
   }

@@ -22,10 +22,11 @@ class StorageIT {
 
   @Test
   void anEncoderIsStoredOnceAndFreedOnlyIfNoRunUsesIt(@TempDir Path folder) throws IOException {
-    try (TestCluster cluster = TestCluster.embedded(Map.of())) {
+    // From the real hub, because a download must leave no copy.
+    try (TestCluster cluster = TestCluster.embedded(Map.of(RealWeights.FOLDER_VARIABLE, ""))) {
       RealWeights.assume(cluster, Encoder.MINILM);
       String table = TinyDataset.TEXTS.content().write(folder).toString();
-      cluster.succeed("train", table, "--label", "mood", "--name", "moods");
+      cluster.succeed("train", table, "--label", "mood", "--name", "moods", "--epochs", "10");
 
       JsonNode bytes = cluster.succeed("storage", "--json").lastJson().required("bytes");
       assertThat(bytes.path("ENCODERS").asLong()).isEqualTo(WEIGHTS);
@@ -38,7 +39,11 @@ class StorageIT {
 
       cluster.succeed("rm", "moods");
       assertThat(free(cluster)).isEqualTo(WEIGHTS);
-      assertThat(cluster.succeed("train", "--dataset", "reviews", "--json").lastJson().toString())
+      assertThat(
+              cluster
+                  .succeed("train", "--dataset", "reviews", "--epochs", "1", "--json")
+                  .lastJson()
+                  .toString())
           .contains("minilm");
     }
   }

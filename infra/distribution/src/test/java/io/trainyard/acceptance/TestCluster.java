@@ -192,6 +192,7 @@ public final class TestCluster implements AutoCloseable {
     Map<String, String> environment = new HashMap<>(settings);
     // With more, a worker leaves helpers no folds, and tests would differ between computers.
     environment.putIfAbsent("TRAINYARD_THREADS", System.getProperty("test.threads", "2"));
+    environment.putIfAbsent(RealWeights.FOLDER_VARIABLE, RealWeights.FOLDER);
     environment.put("TRAINYARD_HOME", home.toString());
     environment.put("NO_COLOR", "1");
     return new TrainyardCommand(home, environment, List.of(arguments)).run();

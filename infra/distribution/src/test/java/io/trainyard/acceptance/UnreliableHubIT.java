@@ -30,7 +30,14 @@ class UnreliableHubIT {
     byte[] weights = RealWeights.download(Encoder.DINOV2_SMALL.files().get(0), folder);
     try (UnreliableHub hub = new UnreliableHub(weights);
         TestCluster cluster =
-            TestCluster.embedded(Map.of("HF_ENDPOINT", hub.address(), "HF_TOKEN", TOKEN))) {
+            TestCluster.embedded(
+                Map.of(
+                    "HF_ENDPOINT",
+                    hub.address(),
+                    "HF_TOKEN",
+                    TOKEN,
+                    RealWeights.FOLDER_VARIABLE,
+                    ""))) {
       Result waited = cluster.trainyard("train", photos.toString());
 
       assertThat(waited.exitCode()).as("%s%s", waited.out(), waited.err()).isZero();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("fault")
 class BrokerLossIT extends FaultTest {
   private static final int SUBMISSIONS = 20;
-  private static final TaskRequest SHORT_TASK = FaultTestCluster.shortTask();
+  private static final TaskRequest SHORT_TASK = FaultTasks.brief();
   private static final Duration MINUTE = Duration.ofSeconds(60);
 
   @Test
@@ -56,7 +56,7 @@ class BrokerLossIT extends FaultTest {
   @Test
   void submissionsAreRejectedWithoutAMajorityOfBrokersAndWorkAgainAfterwards() {
     FaultMeasurement measurement = new FaultMeasurement("two brokers killed");
-    String watched = submit(FaultTestCluster.task(900));
+    String watched = submit(FaultTasks.endless());
     cluster.awaitCheckpoint(watched);
     String key = "quorum-" + System.nanoTime();
     HttpRequest.Builder submission = submission(key);
@@ -92,12 +92,14 @@ class BrokerLossIT extends FaultTest {
 
   private void whileSubmitting(String name, Runnable fault) throws InterruptedException {
     FaultMeasurement measurement = new FaultMeasurement(name);
-    String watched = submit(FaultTestCluster.task(900));
-    cluster.awaitCheckpoint(watched);
+    String watched = submit(FaultTasks.endless());
+    String owner = Objects.requireNonNull(cluster.awaitCheckpoint(watched).worker());
     String salt = name + System.nanoTime() + "-";
     List<String> keys = IntStream.range(0, SUBMISSIONS).mapToObj(i -> salt + i).toList();
     Map<String, String> accepted = new ConcurrentHashMap<>();
-    try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), watched)) {
+    // At its full speed, the watched run would take the processor from the brokers.
+    try (SlowedProcess slow = new SlowedProcess(cluster.processes(), owner);
+        RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), watched)) {
       ExecutorService users = Executors.newFixedThreadPool(2);
       keys.forEach(
           key -> users.execute(() -> accepted.put(key, submitUntilAccepted(SHORT_TASK, key))));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("fault")
 class CacheLossIT extends FaultTest {
   /** One worker: helpers need Redis, so their loss would count as slowness of the cache. */
-  private static final TaskRequest TASK = FaultTestCluster.taskOnWorkers(1, 900);
+  private static final TaskRequest TASK = FaultTasks.large(1);
 
   private static final int EPOCHS = 5;
   private static final Duration FREEZE = Duration.ofSeconds(15);

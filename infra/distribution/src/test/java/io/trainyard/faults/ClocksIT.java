@@ -64,7 +64,7 @@ class ClocksIT extends FaultTest {
     FaultMeasurement measurement = new FaultMeasurement("wrong clock of a broker");
     Map<String, String> shiftedClock = ShiftedClock.by(SHIFT);
     List<String> order = new ArrayList<>();
-    String training = submit(FaultTestCluster.task(900));
+    String training = submit(FaultTasks.large(null));
     cluster.awaitCheckpoint(training);
     order.add(training);
     order.add(completeRun());
@@ -117,7 +117,7 @@ class ClocksIT extends FaultTest {
   }
 
   private String completeRun() {
-    String run = submit(FaultTestCluster.shortTask());
+    String run = submit(FaultTasks.brief());
     assertThat(cluster.awaitEnd(run).state()).isEqualTo(RunState.SUCCEEDED);
     return run;
   }

@@ -11,7 +11,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TaskRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 @Tag("embedded")
 class DiskFullEmbeddedIT {
-  private static final TaskRequest TASK = FaultTestCluster.task(12);
 
   /** The master takes no upload that would leave less than 2,000 MB. */
   private static final int MEGABYTES = 3_000;
@@ -35,20 +33,24 @@ class DiskFullEmbeddedIT {
     try (LimitedDisk disk = LimitedDisk.mount(temp.resolve("disk"), MEGABYTES);
         TestCluster home = TestCluster.embedded(disk.folder(), Map.of())) {
       FaultTestCluster cluster = new FaultTestCluster(home);
-      String model = cluster.undisturbedModel(TASK);
-      String run = cluster.submit(TASK);
+      ReferenceRun reference = cluster.referenceRun(null);
+      String run = cluster.submit(reference.task());
       cluster.awaitCheckpoint(run);
 
       disk.fill();
       try {
         assertRefusesWrites(cluster);
+        assertThat(cluster.runs().list(RunQuery.all(10)).runs())
+            .as("reading works")
+            .extracting(RunView::runId)
+            .contains(run, reference.end().runId());
       } finally {
         disk.empty();
       }
 
       RunView end = cluster.awaitEnd(run);
       assertThat(end.state()).as(end.reason()).isEqualTo(RunState.SUCCEEDED);
-      assertThat(FaultTestCluster.modelOf(end)).isEqualTo(model);
+      assertThat(FaultTestCluster.modelOf(end)).isEqualTo(reference.model());
       cluster.client().datasets().add(upload(), (sent, of) -> {});
       assertThat(cluster.health("storage").status()).isEqualTo(Health.State.UP);
       new ClusterInvariants(cluster).check(List.of(run));
@@ -84,7 +86,6 @@ class DiskFullEmbeddedIT {
             .until(() -> cluster.health("storage"), now -> now.status() == Health.State.DOWN);
     measurement.print("/health reports it after, ms", FaultMeasurement.since(moment).toMillis());
     assertThat(storage.why()).contains("the disk is full");
-    assertThat(cluster.runs().list(RunQuery.all(10)).runs()).as("reading works").hasSize(3);
   }
 
   private NewDataset upload() {

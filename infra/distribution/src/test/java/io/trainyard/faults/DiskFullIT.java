@@ -61,7 +61,7 @@ class DiskFullIT extends FaultTest {
   }
 
   private void fillAndSubmit(FaultMeasurement measurement, LimitedDisk disk, String broker) {
-    String training = submit(FaultTestCluster.task(900));
+    String training = submit(FaultTasks.large(null));
     cluster.awaitCheckpoint(training);
     int restarts = cluster.processes().restarts(broker);
     long moment = FaultMeasurement.now();
@@ -78,7 +78,7 @@ class DiskFullIT extends FaultTest {
     String salt = "disk-" + System.nanoTime() + "-";
     List<String> runs =
         IntStream.range(0, SUBMISSIONS)
-            .mapToObj(i -> submit(FaultTestCluster.shortTask(), salt + i))
+            .mapToObj(i -> submit(FaultTasks.brief(), salt + i))
             .toList();
     runs.forEach(this::assertSucceededAtFirstAttempt);
     measurement.print("runs completed meanwhile", runs.size());

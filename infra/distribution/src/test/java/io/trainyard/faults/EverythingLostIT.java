@@ -31,10 +31,7 @@ class EverythingLostIT extends FaultTest {
     String training = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(training);
     List<String> others =
-        List.of(
-            submit(FaultTestCluster.shortTask()),
-            submit(FaultTestCluster.shortTask()),
-            submit(FaultTestCluster.shortTask()));
+        List.of(submit(FaultTasks.brief()), submit(FaultTasks.brief()), submit(FaultTasks.brief()));
 
     cluster.killAll();
     long moment = FaultMeasurement.now();

@@ -66,7 +66,7 @@ abstract class FaultTest {
   String startRunOn(UnsupervisedNode worker) {
     List<String> all = new ArrayList<>();
     for (WorkerView unused : cluster.workersUp()) {
-      all.add(submit(FaultTestCluster.task(900)));
+      all.add(submit(FaultTasks.large(null)));
     }
     String started =
         await()

@@ -45,8 +45,6 @@ final class FaultTestCluster implements ObservedCluster {
   /** Quick at first. A long wait must not take the processor from what it waits for. */
   static final PollInterval POLLS = (count, last) -> Duration.ofMillis(count < 20 ? 100 : 250);
 
-  private static final String FEW_DIGITS = "few-digits";
-
   private static final Map<Mode, FaultTestCluster> SHARED = new EnumMap<>(Mode.class);
   private static final Set<Mode> FAILED = EnumSet.noneOf(Mode.class);
 
@@ -54,7 +52,7 @@ final class FaultTestCluster implements ObservedCluster {
   private final Mode mode;
   private final ClusterProcesses clusterProcesses;
   private final Map<TaskRequest, String> undisturbedModels = new HashMap<>();
-  private final Map<Integer, ReferenceRun> referenceRuns = new HashMap<>();
+  private final Map<@Nullable Integer, ReferenceRun> referenceRuns = new HashMap<>();
   private final ResourceUsage baseLine;
 
   // Replaced at a restart.
@@ -69,14 +67,14 @@ final class FaultTestCluster implements ObservedCluster {
     cluster.beforeClose(this::disconnect);
     awaitIdle();
     SmallDigitsDataset.storeIn(cluster.home());
-    addDigits(FEW_DIGITS, 5);
+    addDigits(FaultTasks.FEW_DIGITS, 5);
     this.baseLine = usageAfterOneRunPerWorker();
   }
 
   /** Measured after each worker has trained once. */
   private ResourceUsage usageAfterOneRunPerWorker() {
     List<String> runs =
-        Stream.generate(() -> submit(task(FEW_DIGITS, 5)))
+        Stream.generate(() -> submit(FaultTasks.warmUp()))
             .limit(Math.max(1, clusterProcesses.namesStartingWith("worker-").size()))
             .toList();
     runs.forEach(this::awaitEnd);
@@ -206,49 +204,13 @@ final class FaultTestCluster implements ObservedCluster {
     return new EmbeddingRows(((StoreObserver.OfServices) stores()).cassandra().driver());
   }
 
-  /** A task of about one second per epoch. */
-  static TaskRequest task(int epochs) {
-    return task(SmallDigitsDataset.NAME, epochs);
-  }
-
-  /** The same on a fixed number of workers; otherwise the other workers do not help. */
-  static TaskRequest taskOnWorkers(int workers, int epochs) {
-    return new TaskRequest(
-        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null);
-  }
-
-  /** A smaller network, whose checkpoints are cheaper and therefore follow each other sooner. */
-  static TaskRequest quickTask(int epochs) {
-    return quickTask(epochs, null);
-  }
-
-  private static TaskRequest quickTask(int epochs, @Nullable Integer workers) {
-    Map<String, Object> small = Map.of("units", List.of(64));
-    return new TaskRequest(
-        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null, small);
-  }
-
-  /** It trains until the test cancels it or calls {@link #finishAfterEpoch}. */
-  static TaskRequest endlessTask() {
-    return quickTask(10_000);
-  }
-
   /** A run that goes on for some seconds after its first checkpoint. */
-  ReferenceRun referenceRun(int workers) {
+  ReferenceRun referenceRun(@Nullable Integer workers) {
     return referenceRuns.computeIfAbsent(
         workers,
         unused ->
             ReferenceRun.lasting(
-                Duration.ofSeconds(10), 8, epochs -> quickTask(epochs, workers), runs()));
-  }
-
-  /** A task of one short epoch, for tests with many runs. */
-  static TaskRequest shortTask() {
-    return task(FEW_DIGITS, 1);
-  }
-
-  private static TaskRequest task(String dataset, int epochs) {
-    return new TaskRequest(dataset, epochs, 32, 0.001, 7L, null, null, null, null);
+                Duration.ofSeconds(10), 8, epochs -> FaultTasks.small(epochs, workers), runs()));
   }
 
   /** Uploads a new dataset of digits. */

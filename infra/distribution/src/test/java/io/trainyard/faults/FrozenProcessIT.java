@@ -33,7 +33,7 @@ class FrozenProcessIT extends FaultTest {
   @Test
   void theRunOfAFrozenWorkerContinuesInAnotherProcessOnly() {
     FaultMeasurement measurement = cluster.measure("worker frozen");
-    String run = submit(FaultTestCluster.endlessTask());
+    String run = submit(FaultTasks.endless());
     String worker = Objects.requireNonNull(cluster.awaitCheckpoint(run).worker());
     if (cluster.isEmbedded()) {
       assertReplaced(measurement, run, worker);
@@ -98,7 +98,7 @@ class FrozenProcessIT extends FaultTest {
   void noWorkerLosesItsRunWhenTheMasterWasFrozen() {
     FaultMeasurement measurement = cluster.measure("master frozen");
     List<RunView> runs =
-        Stream.generate(() -> submit(FaultTestCluster.endlessTask()))
+        Stream.generate(() -> submit(FaultTasks.endless()))
             .limit(cluster.isEmbedded() ? 1 : 2)
             .map(cluster::awaitCheckpoint)
             .toList();

@@ -25,7 +25,7 @@ class HungTrainingThreadIT extends FaultTest {
   @Test
   void theRunIsHandedOverAndTheProcessRestarts() throws Exception {
     FaultMeasurement measurement = cluster.measure("training thread hangs");
-    String run = submit(FaultTestCluster.endlessTask());
+    String run = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(run);
     String worker = Objects.requireNonNull(before.worker());
     ProcessHandle process = cluster.processes().process(worker);

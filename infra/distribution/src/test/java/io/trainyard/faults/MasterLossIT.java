@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @InBothModes
 class MasterLossIT extends FaultTest {
   private static final int SUBMISSIONS = 8;
-  private static final TaskRequest SHORT_TASK = FaultTestCluster.shortTask();
+  private static final TaskRequest SHORT_TASK = FaultTasks.brief();
 
   MasterLossIT(Mode mode) {
     super(mode);
@@ -33,7 +33,7 @@ class MasterLossIT extends FaultTest {
   @Test
   void aRunContinuesWithoutTheMaster() {
     FaultMeasurement measurement = cluster.measure("master killed during a run");
-    String run = submit(FaultTestCluster.endlessTask());
+    String run = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(run);
 
     long moment = FaultMeasurement.now();

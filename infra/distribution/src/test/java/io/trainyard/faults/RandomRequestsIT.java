@@ -30,7 +30,7 @@ class RandomRequestsIT extends FaultTest {
   @Test
   void aRunThatIsPausedWhenItsWorkerIsKilledResultsInTheSameModel() {
     FaultMeasurement measurement = cluster.measure("pause and worker killed");
-    ReferenceRun reference = cluster.referenceRun(1);
+    ReferenceRun reference = cluster.referenceRun(null);
     String model = reference.model();
     String run = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(run);
@@ -62,7 +62,7 @@ class RandomRequestsIT extends FaultTest {
   @Test
   void aRunIsCancelledAlthoughItsWorkerWasKilled() {
     FaultMeasurement measurement = cluster.measure("cancel after worker killed");
-    String run = submit(FaultTestCluster.endlessTask());
+    String run = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(run);
 
     cluster.processes().kill(Objects.requireNonNull(before.worker()));
@@ -81,9 +81,9 @@ class RandomRequestsIT extends FaultTest {
     FaultMeasurement measurement = cluster.measure("random requests, seed " + seed);
     List<String> runs =
         List.of(
-            submit(FaultTestCluster.endlessTask()),
-            submit(FaultTestCluster.endlessTask()),
-            submit(FaultTestCluster.endlessTask()));
+            submit(FaultTasks.endless()),
+            submit(FaultTasks.endless()),
+            submit(FaultTasks.endless()));
     int rejected = 0;
     for (int i = 0; i < REQUESTS; i++) {
       String run = runs.get(random.nextInt(runs.size()));

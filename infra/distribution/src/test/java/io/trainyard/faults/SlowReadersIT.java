@@ -40,7 +40,7 @@ class SlowReadersIT extends FaultTest {
   @Test
   void aStalledClientDelaysNoOtherAndLearnsOfItsGap() throws Exception {
     FaultMeasurement measurement = new FaultMeasurement("stalled client");
-    String run = submit(FaultTestCluster.task(900));
+    String run = submit(FaultTasks.large(null));
     cluster.awaitRun(
         run, view -> cluster.epochs(run).size() >= 2 * EPOCHS_BEFORE, FaultTestCluster.TIMEOUT);
     int before = cluster.epochs(run).size();

@@ -19,7 +19,7 @@ class StoreLossIT extends FaultTest {
   @Test
   void everythingWorksWhileANodeIsKilled() {
     FaultMeasurement measurement = new FaultMeasurement("Cassandra node killed");
-    String run = submit(FaultTestCluster.task(900));
+    String run = submit(FaultTasks.large(null));
     cluster.awaitCheckpoint(run);
     long moment = FaultMeasurement.now();
     try (ServiceOutage outage = new ServiceOutage(cluster.cluster().home())) {
@@ -34,7 +34,7 @@ class StoreLossIT extends FaultTest {
   @Test
   void everythingWorksWhileANodeIsFrozen() {
     FaultMeasurement measurement = new FaultMeasurement("Cassandra node frozen");
-    String run = submit(FaultTestCluster.task(900));
+    String run = submit(FaultTasks.large(null));
     cluster.awaitCheckpoint(run);
     long moment = FaultMeasurement.now();
     try (ClusterProcesses.Frozen frozen = cluster.processes().freeze("cassandra-2")) {
@@ -57,7 +57,7 @@ class StoreLossIT extends FaultTest {
     long saved = FaultTestCluster.checkpointIteration(cluster.runs().find(run));
     cluster.awaitRun(
         run, view -> FaultTestCluster.checkpointIteration(view) > saved, FaultTestCluster.TIMEOUT);
-    RunView other = cluster.awaitEnd(submit(FaultTestCluster.shortTask()));
+    RunView other = cluster.awaitEnd(submit(FaultTasks.brief()));
     assertThat(other.state()).as(other.reason()).isEqualTo(RunState.SUCCEEDED);
     measurement.print(
         "a checkpoint and a new run are complete after, ms",

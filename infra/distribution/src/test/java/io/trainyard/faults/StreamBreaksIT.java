@@ -38,7 +38,7 @@ class StreamBreaksIT extends FaultTest {
     Random random = new Random(seed);
     FaultMeasurement measurement =
         cluster.measure("event stream with 100 reconnections, seed " + seed);
-    String run = submit(FaultTestCluster.quickTask(8));
+    String run = submit(FaultTasks.small(8, null));
     cluster.awaitEnd(run);
     List<Event> whole = read(run, "", Integer.MAX_VALUE);
 
@@ -60,8 +60,8 @@ class StreamBreaksIT extends FaultTest {
 
   @Test
   void invalidIdsAreRejectedAndUnknownOnesStartTheStreamAgain() {
-    String run = submit(FaultTestCluster.shortTask());
-    String other = submit(FaultTestCluster.shortTask());
+    String run = submit(FaultTasks.brief());
+    String other = submit(FaultTasks.brief());
     cluster.awaitEnd(run);
     cluster.awaitEnd(other);
     List<Event> whole = read(run, "", Integer.MAX_VALUE);

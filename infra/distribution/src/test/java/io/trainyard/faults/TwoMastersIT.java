@@ -21,7 +21,7 @@ class TwoMastersIT extends FaultTest {
   @Test
   void noWorkerLosesItsRunAndNoRunIsDuplicated() {
     FaultMeasurement measurement = new FaultMeasurement("two masters");
-    String training = submit(FaultTestCluster.task(900));
+    String training = submit(FaultTasks.large(null));
     RunView before = cluster.awaitCheckpoint(training);
     try (UnsupervisedNode second = UnsupervisedNode.master(cluster, "master-2", Map.of())) {
       List<String> both = submitToBoth(second, "both-");
@@ -62,7 +62,7 @@ class TwoMastersIT extends FaultTest {
     return keys(name)
         .map(
             key -> {
-              String run = submit(FaultTestCluster.shortTask(), key);
+              String run = submit(FaultTasks.brief(), key);
               String same = submitTo(second, key);
               assertThat(same).isEqualTo(run);
               return run;
@@ -71,7 +71,7 @@ class TwoMastersIT extends FaultTest {
   }
 
   private List<String> submitToFirst(String name) {
-    return keys(name).map(key -> submit(FaultTestCluster.shortTask(), key)).toList();
+    return keys(name).map(key -> submit(FaultTasks.brief(), key)).toList();
   }
 
   private List<String> submitAllTo(UnsupervisedNode master, String name) {
@@ -79,7 +79,7 @@ class TwoMastersIT extends FaultTest {
   }
 
   private static String submitTo(UnsupervisedNode master, String key) {
-    return master.client().runs().submit(ModelType.MLP, FaultTestCluster.shortTask(), key).runId();
+    return master.client().runs().submit(ModelType.MLP, FaultTasks.brief(), key).runId();
   }
 
   private static Stream<String> keys(String name) {

@@ -25,7 +25,7 @@ class WorkerLossIT extends FaultTest {
   @Test
   void theRunOfAKilledWorkerContinuesAndResultsInTheSameModel() {
     FaultMeasurement measurement = cluster.measure("worker killed");
-    ReferenceRun reference = cluster.referenceRun(1);
+    ReferenceRun reference = cluster.referenceRun(null);
     String model = reference.model();
     String run = submit(reference.task());
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
@@ -49,7 +49,7 @@ class WorkerLossIT extends FaultTest {
   @Test
   void aTerminatedWorkerSavesACheckpointAndHandsOverItsRun() {
     FaultMeasurement measurement = cluster.measure("worker terminated");
-    ReferenceRun reference = cluster.referenceRun(1);
+    ReferenceRun reference = cluster.referenceRun(null);
     String model = reference.model();
     String run = submit(reference.task());
     RunView before = cluster.awaitCheckpoint(run);

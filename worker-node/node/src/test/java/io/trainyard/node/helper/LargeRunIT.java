@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.node.worker.WorkerJvm;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
 import java.io.IOException;
@@ -50,27 +51,9 @@ class LargeRunIT {
     }
   }
 
-  /** The flags are those of NodeJvmTuning. */
   private static Process start(String role, String redis, Path folder) throws IOException {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:PretenureSizeThreshold=4500k",
-            "-XX:NewSize=43m",
-            "-Xmx640m",
-            "-XX:MaxDirectMemorySize=256m",
-            "-Dorg.bytedeco.javacpp.maxbytes=1536m",
-            "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
-            "--add-modules=jdk.incubator.vector",
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
-            "-cp",
-            System.getProperty("java.class.path"),
-            LargeRunMain.class.getName(),
-            role);
+    ProcessBuilder java = WorkerJvm.of(LargeRunMain.class, role);
     java.environment().put("REDIS", redis);
-    return java.redirectErrorStream(true).redirectOutput(folder.resolve(role).toFile()).start();
+    return java.redirectOutput(folder.resolve(role).toFile()).start();
   }
 }

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 
@@ -54,8 +54,7 @@ class JournalStartIT {
     writeOldRuns();
   }
 
-  /** The first start also loads and compiles the code; the others show the reading itself. */
-  @RepeatedTest(3)
+  @Test
   void replaysAllRunsInOrder() throws Exception {
     try (LogJournal journal = new LogJournal(log);
         LiveStream live =

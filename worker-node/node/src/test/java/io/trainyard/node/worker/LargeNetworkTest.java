@@ -23,28 +23,8 @@ class LargeNetworkTest {
             "predicted 2 classes");
   }
 
-  /** The flags are those of NodeJvmTuning. */
   private static String run(Path folder) throws IOException {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-XX:PretenureSizeThreshold=4500k",
-                "-XX:NewSize=43m",
-                "-Xmx640m",
-                "--add-modules=jdk.incubator.vector",
-                "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
-                "-XX:MaxDirectMemorySize=256m",
-                "-Dorg.bytedeco.javacpp.maxbytes=1536m",
-                "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LargeNetworkMain.class.getName(),
-                folder.toString())
-            .redirectErrorStream(true)
-            .start();
+    Process process = WorkerJvm.of(LargeNetworkMain.class, folder.toString()).start();
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 }

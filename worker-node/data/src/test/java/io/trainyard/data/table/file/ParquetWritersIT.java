@@ -1,9 +1,11 @@
 package io.trainyard.data.table.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trainyard.contract.codec.Csv;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.predict.TableRows;
 import java.io.BufferedReader;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +36,10 @@ class ParquetWritersIT {
     List<Path> files = WrittenTables.write("types", folder);
 
     assertThat(files).hasSize(35);
+    assertCells(files.get(0), rows(files.get(0)));
     for (Path file : files) {
-      assertCells(file, rows(file));
       try (ConvertedFile converted = ConvertedFile.of(new DatasetFile(file, "a"), folder)) {
+        assertCells(file, rows(converted));
         assertThat(converted.unreadColumns())
             .as("%s", file)
             .containsExactly("tags", "counts", "photo", "home.rooms");
@@ -84,9 +89,12 @@ class ParquetWritersIT {
       for (int i = 0; i < rows.size(); i++) {
         JsonNode value = column.getValue().get(i);
         String cell = rows.get(i).getOrDefault(column.getKey(), "no such column");
-        assertThat(value.isNumber() ? (Object) Double.valueOf(cell) : cell)
-            .as("%s, column %s, row %d", table, column.getKey(), i)
-            .isEqualTo(value.isNumber() ? (Object) value.asDouble() : value.asText());
+        // An assertion for each of millions of cells would take longer than reading them.
+        if (value.isNumber()
+            ? Double.compare(Double.parseDouble(cell), value.asDouble()) != 0
+            : !cell.equals(value.asText())) {
+          fail("%s, column %s, row %d: %s instead of %s", table, column.getKey(), i, cell, value);
+        }
       }
     }
   }
@@ -96,6 +104,21 @@ class ParquetWritersIT {
     try (TableRows table = TableRows.openWith(new DatasetFile(file, "a"), folder, null)) {
       for (Optional<Map<String, String>> row = table.next(); row.isPresent(); row = table.next()) {
         rows.add(row.get());
+      }
+    }
+    return rows;
+  }
+
+  /** Without the profile of the columns, which is the same for the same cells. */
+  private static List<Map<String, String>> rows(ConvertedFile converted) throws IOException {
+    List<Map<String, String>> rows = new ArrayList<>();
+    try (BufferedReader text = Files.newBufferedReader(converted.path())) {
+      List<String> names = Csv.read(text).orElseThrow();
+      for (var cells = Csv.read(text); cells.isPresent(); cells = Csv.read(text)) {
+        Map<String, String> row = new HashMap<>();
+        Iterator<String> cell = cells.get().iterator();
+        names.forEach(name -> row.put(name, cell.hasNext() ? cell.next() : ""));
+        rows.add(row);
       }
     }
     return rows;
