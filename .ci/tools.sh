@@ -42,6 +42,6 @@ check_workflows() {
 # What the JavaScript programs beside ONNX exports import. Their install scripts would only fetch libraries for GPUs.
 install_node_packages() {
   command -v npm >/dev/null || { echo "The tests of ONNX exports need Node.js with npm." >&2; exit 1; }
-  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "${XDG_CACHE_HOME:-$HOME/.cache}/trainyard/onnx-node" \
+  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$cache/onnx-node" \
     onnxruntime-node@1.23.2 sharp@0.34 crc-32@1 @huggingface/tokenizers@0
 }
