@@ -24,9 +24,13 @@ class HelperWorkersIT {
     cluster.storeSmallDigits();
 
     JsonNode ended =
-        cluster.awaitSuccess(submit(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 3)));
+        cluster.awaitSuccess(submit(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 2)));
 
     assertThat(ended.path("result").has("workers")).as(ended.toString()).isFalse();
+    // A helper says this before it has a share, which it may never get on busy cores.
+    assertThat(cluster.get("/logs/stream?run=" + ended.required("runId").asText()).body())
+        .contains("event: end")
+        .doesNotContain("helps with this run");
   }
 
   @AfterEach

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -59,7 +58,7 @@ class RestApiExamplesIT {
   static void cancelActiveRuns() {
     TestCluster cluster = TestCluster.shared();
     activeRuns(cluster).forEach(cluster::cancel);
-    await().atMost(Duration.ofSeconds(60)).until(() -> activeRuns(cluster).isEmpty());
+    await().until(() -> activeRuns(cluster).isEmpty());
   }
 
   private static List<String> activeRuns(TestCluster cluster) {

@@ -8,7 +8,6 @@ import io.trainyard.faults.SmallDigitsDataset;
 import io.trainyard.localcluster.ServiceKind;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,9 +65,7 @@ class RunNamesIT {
         Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 1000, "name", name);
     String id = TestCluster.json(cluster.post("/send_task/mlp", task)).path("runId").asText();
     cluster.cancel(id);
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .until(() -> cluster.getJson(RUNS + id).path("endedAt").isTextual());
+    await().until(() -> cluster.getJson(RUNS + id).path("endedAt").isTextual());
     return id;
   }
 }

@@ -48,9 +48,11 @@ class SameModelsIT {
 
     JsonNode run =
         trainInBoth(
-            SmallDigitsDataset.NAME, "mlp", "--epochs", "2", "--units", "128", "--workers", "2");
+            SmallDigitsDataset.NAME, "mlp", "--epochs", "6", "--units", "128", "--workers", "2");
 
     assertThat(run.at("/result/workers").findValuesAsText("workers")).contains("2");
+    assertThat(cluster.get("/logs/stream?run=" + run.required("runId").asText()).body())
+        .contains("helps with this run");
   }
 
   private String stored(TinyDataset dataset) throws IOException {

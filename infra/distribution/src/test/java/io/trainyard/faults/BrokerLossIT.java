@@ -97,9 +97,7 @@ class BrokerLossIT extends FaultTest {
     String salt = name + System.nanoTime() + "-";
     List<String> keys = IntStream.range(0, SUBMISSIONS).mapToObj(i -> salt + i).toList();
     Map<String, String> accepted = new ConcurrentHashMap<>();
-    // At its full speed, the watched run would take the processor from the brokers.
-    try (SlowedProcess slow = new SlowedProcess(cluster.processes(), owner);
-        RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), watched)) {
+    try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), watched)) {
       ExecutorService users = Executors.newFixedThreadPool(2);
       keys.forEach(
           key -> users.execute(() -> accepted.put(key, submitUntilAccepted(SHORT_TASK, key))));
@@ -116,7 +114,10 @@ class BrokerLossIT extends FaultTest {
 
       assertThat(accepted.values()).hasSize(SUBMISSIONS).doesNotHaveDuplicates();
       keys.forEach(key -> assertThat(submit(SHORT_TASK, key)).isEqualTo(accepted.get(key)));
-      accepted.values().forEach(this::assertNeverLost);
+      // At its full speed, the watched run would take the processor from these.
+      try (SlowedProcess slow = new SlowedProcess(cluster.processes(), owner)) {
+        accepted.values().forEach(this::assertNeverLost);
+      }
       cluster.finishAfterEpoch(watched);
       assertNeverLost(watched);
       new ClusterInvariants(cluster).checkStream(stream, watched);

@@ -35,9 +35,14 @@ class DiskFullEmbeddedIT {
       FaultTestCluster cluster = new FaultTestCluster(home);
       ReferenceRun reference = cluster.referenceRun(null);
       String run = cluster.submit(reference.task());
-      cluster.awaitCheckpoint(run);
+      cluster.awaitFirstCheckpoint(run);
 
-      disk.fill();
+      try (SlowedProcess slow = new SlowedProcess(cluster.processes(), "worker-1")) {
+        disk.fill();
+        assertThat(cluster.runs().find(run).state())
+            .as("the run meets the full disk")
+            .isEqualTo(RunState.RUNNING);
+      }
       try {
         assertRefusesWrites(cluster);
         assertThat(cluster.runs().list(RunQuery.all(10)).runs())

@@ -29,7 +29,7 @@ class EverythingLostIT extends FaultTest {
     String model = reference.model();
     List<String> datasets = datasetIds();
     String training = submit(reference.task());
-    RunView before = cluster.awaitCheckpoint(training);
+    RunView before = cluster.awaitFirstCheckpoint(training);
     List<String> others =
         List.of(submit(FaultTasks.brief()), submit(FaultTasks.brief()), submit(FaultTasks.brief()));
 

@@ -256,6 +256,15 @@ final class FaultTestCluster implements ObservedCluster {
     return awaitRun(run, FaultTestCluster::isBeyondACheckpoint, TIMEOUT);
   }
 
+  /** The same for a {@link #referenceRun}, which could end before a heartbeat reports it. */
+  RunView awaitFirstCheckpoint(String run) {
+    String owner =
+        Objects.requireNonNull(awaitRun(run, view -> view.checkpoint() != null, TIMEOUT).worker());
+    try (SlowedProcess slow = new SlowedProcess(clusterProcesses, owner)) {
+      return awaitCheckpoint(run);
+    }
+  }
+
   /** The iteration of the newest checkpoint, or 0. */
   static long checkpointIteration(RunView run) {
     return run.checkpoint() == null ? 0 : run.checkpoint().iteration();

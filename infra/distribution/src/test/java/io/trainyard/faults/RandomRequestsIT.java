@@ -33,7 +33,7 @@ class RandomRequestsIT extends FaultTest {
     ReferenceRun reference = cluster.referenceRun(null);
     String model = reference.model();
     String run = submit(reference.task());
-    RunView before = cluster.awaitCheckpoint(run);
+    RunView before = cluster.awaitFirstCheckpoint(run);
 
     Instant moment = Instant.now();
     cluster.runs().pause(run);

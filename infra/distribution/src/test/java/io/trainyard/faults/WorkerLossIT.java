@@ -29,7 +29,7 @@ class WorkerLossIT extends FaultTest {
     String model = reference.model();
     String run = submit(reference.task());
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
-      RunView before = cluster.awaitCheckpoint(run);
+      RunView before = cluster.awaitFirstCheckpoint(run);
 
       Instant moment = Instant.now();
       cluster.processes().kill(workerOf(before));
@@ -52,7 +52,7 @@ class WorkerLossIT extends FaultTest {
     ReferenceRun reference = cluster.referenceRun(null);
     String model = reference.model();
     String run = submit(reference.task());
-    RunView before = cluster.awaitCheckpoint(run);
+    RunView before = cluster.awaitFirstCheckpoint(run);
 
     Instant moment = Instant.now();
     cluster.processes().terminate(workerOf(before));

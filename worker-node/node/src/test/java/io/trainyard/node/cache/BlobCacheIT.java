@@ -18,7 +18,6 @@ import io.trainyard.store.testing.TestStores;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +172,6 @@ class BlobCacheIT {
     }
 
     await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> {
               cache.read(ids.get(0)).inRedis().join();

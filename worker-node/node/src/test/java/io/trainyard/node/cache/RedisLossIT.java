@@ -56,7 +56,7 @@ class RedisLossIT {
       ids.add(store.put(BlobKind.CHUNK, chunk(i), Map.of()).id());
     }
     for (String id : ids) {
-      await().atMost(Duration.ofSeconds(90)).until(() -> cache.read(id).inRedis().join());
+      await().until(() -> cache.read(id).inRedis().join());
     }
   }
 
@@ -101,9 +101,7 @@ class RedisLossIT {
 
     void readsOn(int more) {
       int until = reads.get() + more;
-      await()
-          .atMost(Duration.ofSeconds(90))
-          .until(() -> reads.get() >= until || failure.get() != null);
+      await().until(() -> reads.get() >= until || failure.get() != null);
     }
 
     @Override
@@ -125,7 +123,6 @@ class RedisLossIT {
   private void assertThatRedisIsUsedAgain() {
     double before = hits();
     await()
-        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () -> {
               assertThat(breaker()).isZero();
@@ -140,7 +137,7 @@ class RedisLossIT {
       services.freezeRedis();
       try {
         reader.readsOn(3 * CHUNKS);
-        await().atMost(Duration.ofSeconds(90)).until(() -> breaker() > 0);
+        await().until(() -> breaker() > 0);
         assertThat(redis.ping()).isEmpty();
       } finally {
         services.thawRedis();

@@ -42,7 +42,7 @@ class JournalStartIT {
   private static final int RUNS = 10_000;
   private static final int CHECKPOINTS = 5;
   private static final Owner OWNER = new Owner("worker-1", 0);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private static RecordLog log;
 

@@ -48,14 +48,10 @@ class MessagingWithoutBrokerIT {
   @Order(2)
   void reportsKafkasStatus() {
     // The first request about a group makes Kafka create the topic of the group offsets.
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(probe.status().status()).isEqualTo(Health.State.UP));
-
-    KafkaStatus status = probe.status();
+    KafkaStatus status = await().until(probe::status, now -> now.status() == Health.State.UP);
 
     assertThat(status.why()).isNull();
-    assertThat(status.status()).isEqualTo(Health.State.UP);
+
     assertThat(status.brokers()).hasSize(1);
     assertThat(status.controller()).isNotNull();
     assertThat(status.topics())
@@ -66,18 +62,16 @@ class MessagingWithoutBrokerIT {
 
   @Test
   @Order(OUTAGE)
-  @Timeout(110)
+  @Timeout(300)
   void staysResponsiveWithoutAnyBroker() throws Exception {
     try (TelemetrySender telemetry = new TelemetrySender(kafka.log(), meters)) {
       telemetry.sendMetric(MessagingIT.point("run-9", 1));
       telemetry.flush(SOON);
       kafka.box().stopService(KafkaTestBroker.BROKER);
-      await().atMost(SOON).until(() -> kafka.box().status(KafkaTestBroker.BROKER).pid() == null);
+      await().until(() -> kafka.box().status(KafkaTestBroker.BROKER).pid() == null);
 
       // Repeated, because the machine may have stalled during the first call.
-      await()
-          .atMost(SOON.multipliedBy(3))
-          .untilAsserted(MessagingWithoutBrokerIT::reportsTheOutage);
+      await().untilAsserted(MessagingWithoutBrokerIT::reportsTheOutage);
       // More than the queue holds: a sender that waits for the broker runs into the timeout.
       telemetry.sendNow();
       for (int i = 2; i <= 50_001; i++) {

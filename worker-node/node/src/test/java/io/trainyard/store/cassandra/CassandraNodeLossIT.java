@@ -161,9 +161,7 @@ class CassandraNodeLossIT {
 
   /** A node that has just restarted may take longer than the second that a check waits. */
   private void awaitHealth(Health.State state) {
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .untilAsserted(() -> assertThat(health().status()).isEqualTo(state));
+    await().untilAsserted(() -> assertThat(health().status()).isEqualTo(state));
   }
 
   private double degraded(String operation) {
@@ -194,7 +192,6 @@ class CassandraNodeLossIT {
 
   private void assertThatBothNodesHaveTheUpgradedCompaction() {
     await()
-        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () ->
                 assertThat(session.driver().getMetadata().getNodes().values())
@@ -217,7 +214,6 @@ class CassandraNodeLossIT {
             own,
             System::nanoTime);
     await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> {
               restarted.tick();

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobKind;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.awaitility.core.ConditionTimeoutException;
@@ -48,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class DamagedBlobRepairIT {
+  private final Map<String, ByteBuffer> intactParts = new ConcurrentHashMap<>();
   private SimpleMeterRegistry meters;
   private CassandraTestPair pair;
   private CassandraSession session;
@@ -96,7 +100,7 @@ class DamagedBlobRepairIT {
    * each change, and may damage both, so this can take several tries.
    */
   private void damageOneReplica(String id, boolean forged) {
-    ByteBuffer intact = secondPart(noise(seedOf(id)));
+    ByteBuffer intact = intactPart(id);
     await()
         .ignoreException(ConditionTimeoutException.class)
         .untilAsserted(
@@ -105,7 +109,10 @@ class DamagedBlobRepairIT {
               copies(1);
               flip(id, forged);
               copies(2);
-              await().atMost(Duration.ofSeconds(15)).until(() -> rightCopies(id) == 1);
+              await()
+                  .atMost(Duration.ofSeconds(15))
+                  .ignoreExceptionsInstanceOf(TrainyardException.class)
+                  .until(() -> rightCopies(id) == 1);
             });
   }
 
@@ -119,12 +126,12 @@ class DamagedBlobRepairIT {
   /** Always through the same node, which knows its own change of the keyspace at once. */
   private void execute(String cql, Object... values) {
     Node first = new TreeMap<>(session.driver().getMetadata().getNodes()).firstEntry().getValue();
-    session
-        .driver()
-        .execute(
-            SimpleStatement.newInstance(cql, values)
-                .setNode(first)
-                .setTimeout(Duration.ofMinutes(1)));
+    SimpleStatement statement =
+        SimpleStatement.newInstance(cql, values).setNode(first).setTimeout(Duration.ofMinutes(1));
+    // Cassandra gives a write only two seconds.
+    await()
+        .ignoreExceptionsInstanceOf(WriteTimeoutException.class)
+        .untilAsserted(() -> session.driver().execute(statement));
   }
 
   private boolean tokenMapSays(int replicas) {
@@ -139,7 +146,7 @@ class DamagedBlobRepairIT {
   }
 
   private void flip(String id, boolean forged) {
-    ByteBuffer intact = secondPart(noise(seedOf(id)));
+    ByteBuffer intact = intactPart(id);
     byte[] bytes = Checksums.toArray(intact).clone();
     bytes[1000] ^= 1;
     ByteBuffer damaged = ByteBuffer.wrap(bytes);
@@ -156,10 +163,15 @@ class DamagedBlobRepairIT {
 
   /** Number of replicas on which part 1 is intact. */
   private long rightCopies(String id) {
+    ByteBuffer intact = intactPart(id);
     return session.replicasOf(id).stream()
         .map(node -> new BlobPartTable(session).readFrom(node, id, 0).get(1))
-        .filter(part -> part != null && part.bytes().equals(secondPart(noise(seedOf(id)))))
+        .filter(part -> part != null && part.bytes().equals(intact))
         .count();
+  }
+
+  private ByteBuffer intactPart(String id) {
+    return intactParts.computeIfAbsent(id, unused -> secondPart(noise(seedOf(id)))).duplicate();
   }
 
   private static long seedOf(String id) {

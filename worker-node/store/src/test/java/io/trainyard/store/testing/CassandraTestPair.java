@@ -56,7 +56,6 @@ public final class CassandraTestPair implements AutoCloseable {
   /** Starts the second node again and returns when it accepts connections. */
   public void returnSecond() {
     Awaitility.await()
-        .atMost(Duration.ofSeconds(90))
         .ignoreExceptions()
         .until(
             () -> {

@@ -118,6 +118,7 @@ class ParquetWritersIT {
         Map<String, String> row = new HashMap<>();
         Iterator<String> cell = cells.get().iterator();
         names.forEach(name -> row.put(name, cell.hasNext() ? cell.next() : ""));
+        assertThat(cell).as("cells without a column").isExhausted();
         rows.add(row);
       }
     }
