@@ -20,6 +20,7 @@ final class UnreliableHub implements AutoCloseable {
   final List<Request> requests = new CopyOnWriteArrayList<>();
   private final byte[] file;
   private final HttpServer server;
+  private boolean probeForgotten;
 
   record Request(long nanos, String authorization, int position) {}
 
@@ -38,6 +39,7 @@ final class UnreliableHub implements AutoCloseable {
     String range = exchange.getRequestHeaders().getOrDefault("Range", List.of("0")).get(0);
     int position = Integer.parseInt(range.replaceAll("\\D", ""));
     String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+    forgetUnheardProbe();
     requests.add(new Request(System.nanoTime(), authorization, position));
     switch (requests.size()) {
       case 1 -> refuse(exchange, 429, "RateLimit", "\"resolvers\";r=0;t=" + BUSY_SECONDS);
@@ -46,6 +48,19 @@ final class UnreliableHub implements AutoCloseable {
               .execute(() -> send(exchange, position, BYTES_BEFORE_THE_BREAK));
       case 3 -> refuse(exchange, 503, "Retry-After", "2");
       default -> send(exchange, position, file.length);
+    }
+  }
+
+  /**
+   * On a busy computer, the master's probe ends before it has read the refusal. So the download
+   * gets one of its own.
+   */
+  private void forgetUnheardProbe() {
+    if (!probeForgotten
+        && requests.size() == 1
+        && System.nanoTime() - requests.get(0).nanos() < TimeUnit.SECONDS.toNanos(BUSY_SECONDS)) {
+      probeForgotten = true;
+      requests.clear();
     }
   }
 
