@@ -35,6 +35,7 @@ class DiskFullEmbeddedIT {
       FaultTestCluster cluster = new FaultTestCluster(home);
       ReferenceRun reference = cluster.referenceRun(null);
       String run = cluster.submit(reference.task());
+      List<String> runs = runIds(cluster);
       cluster.awaitFirstCheckpoint(run);
 
       try (SlowedProcess slow = new SlowedProcess(cluster.processes(), "worker-1")) {
@@ -45,10 +46,7 @@ class DiskFullEmbeddedIT {
       }
       try {
         assertRefusesWrites(cluster);
-        assertThat(cluster.runs().list(RunQuery.all(10)).runs())
-            .as("reading works")
-            .extracting(RunView::runId)
-            .contains(run, reference.end().runId());
+        assertThat(runIds(cluster)).as("reading works").contains(run).isEqualTo(runs);
       } finally {
         disk.empty();
       }
@@ -91,6 +89,10 @@ class DiskFullEmbeddedIT {
             .until(() -> cluster.health("storage"), now -> now.status() == Health.State.DOWN);
     measurement.print("/health reports it after, ms", FaultMeasurement.since(moment).toMillis());
     assertThat(storage.why()).contains("the disk is full");
+  }
+
+  private static List<String> runIds(FaultTestCluster cluster) {
+    return cluster.runs().list(RunQuery.all(10)).runs().stream().map(RunView::runId).toList();
   }
 
   private NewDataset upload() {

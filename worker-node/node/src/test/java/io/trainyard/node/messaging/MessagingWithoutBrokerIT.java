@@ -72,7 +72,7 @@ class MessagingWithoutBrokerIT {
 
       // Repeated, because the machine may have stalled during the first call.
       await().untilAsserted(MessagingWithoutBrokerIT::reportsTheOutage);
-      // More than the queue holds: a sender that waits for the broker runs into the timeout.
+      // More than the queue holds. TelemetrySenderTest shows that the caller does not wait.
       telemetry.sendNow();
       for (int i = 2; i <= 50_001; i++) {
         telemetry.sendMetric(MessagingIT.point("run-9", i));
