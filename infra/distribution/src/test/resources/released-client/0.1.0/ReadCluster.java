@@ -2,7 +2,6 @@ import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.SearchesClient;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunQuery;
@@ -11,18 +10,16 @@ import io.trainyard.contract.search.SearchView;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Lists and reads every run, model, dataset and search, and prints what it has understood. */
+/** Lists and reads every run, model, dataset and search, and returns what it has understood. */
 final class ReadCluster {
-  public static void main(String[] arguments) throws Exception {
-    TrainyardClient client = Cluster.connect();
+  static Object run(TrainyardClient client, String[] arguments) throws Exception {
     Map<String, Object> seen =
         Map.of(
             "runs", runs(client),
             "models", models(client.models()),
             "datasets", datasets(client.datasets()),
             "searches", searches(client.searches()));
-    System.out.write(Json.bytes(seen));
-    System.out.flush();
+    return seen;
   }
 
   private static Map<String, Object> runs(TrainyardClient client) throws InterruptedException {

@@ -1,6 +1,5 @@
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
@@ -14,8 +13,7 @@ import java.util.Map;
  * The arguments are the dataset, that model and the file of the picture.
  */
 final class TrainAndPredict {
-  public static void main(String[] arguments) throws Exception {
-    TrainyardClient client = Cluster.connect();
+  static Object run(TrainyardClient client, String[] arguments) throws Exception {
     TaskRequest task = new TaskRequest(arguments[0], 3, 8, 0.01, 1L, null, null, null, null);
     String runId = client.runs().submit(ModelType.MLP, task).runId();
     Map<String, Object> seen = new HashMap<>(RunReport.of(client, runId));
@@ -24,7 +22,6 @@ final class TrainAndPredict {
     PictureFile picture = PictureFile.of(Files.readAllBytes(Path.of(arguments[2])));
     seen.put("row", client.models().predict(runId, row));
     seen.put("picture", client.models().predict(arguments[1], picture));
-    System.out.write(Json.bytes(seen));
-    System.out.flush();
+    return seen;
   }
 }

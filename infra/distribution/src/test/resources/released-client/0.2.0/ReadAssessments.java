@@ -1,6 +1,5 @@
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.model.ItemRequest;
@@ -15,8 +14,7 @@ import java.util.Optional;
  * The arguments are the file of that table, and a model that predicts from an area.
  */
 final class ReadAssessments {
-  public static void main(String[] arguments) throws Exception {
-    TrainyardClient client = Cluster.connect();
+  static Object run(TrainyardClient client, String[] arguments) throws Exception {
     Map<String, Object> assessments = new HashMap<>();
     for (ModelView model : client.models().list().models()) {
       assessments.put(model.id(), client.models().assessment(model.id()));
@@ -28,13 +26,13 @@ final class ReadAssessments {
             "encoders", client.encoders().list().encoders(),
             "preview", preview(client, Path.of(arguments[0])).preview(),
             "number", client.models().predict(arguments[1], huge));
-    System.out.write(Json.bytes(seen));
-    System.out.flush();
+    return seen;
   }
 
   private static StagedUpload preview(TrainyardClient client, Path table) {
     NewDataset.Content content = new NewDataset.Content.Table(table, Optional.empty());
-    NewDataset dataset = new NewDataset("preview", content, UploadOptions.of(Map.of("label", "plan")));
+    NewDataset dataset =
+        new NewDataset("preview", content, UploadOptions.of(Map.of("label", "plan")));
     StagedUpload upload = client.datasets().stage(dataset, (done, total) -> {});
     client.datasets().discard(upload.id());
     return upload;

@@ -1,5 +1,4 @@
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ItemFilter;
 import java.nio.file.Path;
 import java.util.Map;
@@ -9,8 +8,8 @@ import java.util.Map;
  * are the two runs and the table of the forecast.
  */
 final class ListItemsAndTotals {
-  public static void main(String[] arguments) throws Exception {
-    TrainyardClient client = Cluster.connect().withUserAgent("released-client");
+  static Object run(TrainyardClient client, String[] arguments) throws Exception {
+    client = client.withUserAgent("released-client");
     String dataset = client.runs().find(arguments[0]).datasetId();
     ItemFilter flat = new ItemFilter("flat", null, null, null, null);
     ItemFilter answered = ItemFilter.ofModel(arguments[0], null);
@@ -20,8 +19,8 @@ final class ListItemsAndTotals {
             "items", client.datasets().listItems(dataset, flat, 1, 2),
             "labels", client.datasets().listLabels(dataset, answered, 0, 10_000),
             "versions", client.datasets().versions(dataset),
-            "forecast", client.models().totals().predictTable(arguments[1], table, 1, (done, all) -> {}));
-    System.out.write(Json.bytes(seen));
-    System.out.flush();
+            "forecast",
+                client.models().totals().predictTable(arguments[1], table, 1, (done, all) -> {}));
+    return seen;
   }
 }

@@ -1,34 +1,47 @@
 package io.trainyard.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /**
  * The modules {@code contract} and {@code client} of a released commit, compiled with the programs
  * of this and earlier versions in {@code src/test/resources/released-client}. They run without any
  * class of the current sources.
  */
-final class ReleasedClient {
+final class ReleasedClient extends URLClassLoader {
   private static final Path HERE = Path.of("").toAbsolutePath();
   private static final Path ROOT = HERE.resolve("../..").normalize();
   private static final Path PROGRAMS = HERE.resolve("src/test/resources/released-client");
   private static final String CONTRACT = "worker-node/contract/src/main";
   private static final String CLIENT = "worker-node/client/src/main";
 
-  private final Path folder;
+  private ReleasedClient(Path classes, Path resources) throws IOException {
+    super(new URL[] {classes.toUri().toURL(), resources.toUri().toURL()}, getPlatformClassLoader());
+  }
 
-  private ReleasedClient(Path folder) {
-    this.folder = folder;
+  /** Jackson is the only library that a client needs. */
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    return name.startsWith("com.fasterxml.")
+        ? JsonNode.class.getClassLoader().loadClass(name)
+        : super.findClass(name);
   }
 
   /** Compiles in an empty folder. Skips the test if the history lacks the commit. */
@@ -42,29 +55,37 @@ final class ReleasedClient {
     succeed(ROOT, List.of("git", "archive", "--output", archive, commit, CONTRACT, CLIENT));
     succeed(folder, List.of("tar", "-xf", archive));
 
-    List<String> javac = new ArrayList<>(List.of(jdkTool("javac"), "-d", "classes"));
-    javac.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+    return new ReleasedClient(javac(release, folder), folder.resolve(CONTRACT + "/resources"));
+  }
+
+  /** Returns the folder of the classes. */
+  private static Path javac(Release release, Path folder) throws IOException {
+    Path classes = folder.resolve("classes");
+    List<String> javac = new ArrayList<>(List.of("-d", classes.toString()));
     javac.addAll(List.of("-encoding", "UTF-8", "-parameters", "-proc:none"));
     javac.addAll(List.of("-cp", String.join(File.pathSeparator, jars("(jackson|jspecify)-.*"))));
     javac.addAll(sources(folder));
     for (Release earlier : release.history()) {
       javac.addAll(sources(PROGRAMS.resolve(earlier.version)));
     }
-    succeed(folder, javac);
-    return new ReleasedClient(folder);
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, errors, errors, javac.toArray(String[]::new));
+    assertThat(exitCode).as(errors.toString(UTF_8)).isZero();
+    return classes;
   }
 
-  /** Runs one of the programs against a cluster, and returns the JSON that it prints. */
+  /** Runs one of the programs against a cluster, and returns its result. */
   JsonNode run(TestCluster cluster, String program, String... arguments) {
-    List<String> classPath = new ArrayList<>(List.of("classes", CONTRACT + "/resources"));
-    classPath.addAll(jars("jackson-.*"));
-    List<String> java = new ArrayList<>(List.of(jdkTool("java"), "-XX:TieredStopAtLevel=1"));
-    java.addAll(List.of("-XX:+UseSerialGC", "-cp", String.join(File.pathSeparator, classPath)));
-    java.add("-Dmaster=" + cluster.master());
-    java.add("-DauthHeader=" + cluster.home().resolve("auth-header"));
-    java.add(program);
-    java.addAll(List.of(arguments));
-    return succeed(folder, java).json();
+    Object json =
+        assertTimeoutPreemptively(
+            ShellCommand.TIMEOUT,
+            () ->
+                loadClass("Launcher")
+                    .getMethod("run", URI.class, Path.class, String.class, String[].class)
+                    .invoke(null, cluster.master(), cluster.home(), program, arguments));
+    return ShellCommand.parseJson(new String((byte[]) json, UTF_8));
   }
 
   private static List<String> sources(Path folder) throws IOException {
@@ -80,13 +101,8 @@ final class ReleasedClient {
         .toList();
   }
 
-  private static String jdkTool(String name) {
-    return Path.of(System.getProperty("java.home"), "bin", name).toString();
-  }
-
-  private static ShellCommand.Result succeed(Path folder, List<String> command) {
+  private static void succeed(Path folder, List<String> command) {
     ShellCommand.Result result = ShellCommand.run(folder, Map.of(), command);
     assertThat(result.exitCode()).as("%s: %s", command.get(0), result.err()).isZero();
-    return result;
   }
 }
