@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.faults.SmallDigitsDataset;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -20,12 +21,12 @@ class BestNetworkIT {
 
   @Test
   void theBestNetworkIsTheModelAndBothCanBeContinued() {
-    cluster.storeSyntheticDigits();
+    cluster.storeSmallDigits();
     // The learning rate rises until the network forgets what it has learned in the first epoch.
     Map<String, Object> task =
         Map.of(
             "dataset",
-            "synthetic-digits",
+            SmallDigitsDataset.NAME,
             "epochs",
             EPOCHS,
             "learningRate",

@@ -32,7 +32,6 @@ class ClassArchivesIT {
     assumeTrue(
         Files.isReadable(Path.of("/proc/self/maps")),
         "skipped: this system does not list mapped files");
-    mode.shared().wakeWorker();
     String prefix = mode == Mode.EMBEDDED ? "embedded_" : "";
     JsonNode status = mode.shared().trainyard("status", "--json").json();
     List<String> without = new ArrayList<>();

@@ -11,9 +11,6 @@ import org.junit.jupiter.api.Order;
  * each cluster starts once. Within a group, {@link Order} comes before the name.
  */
 public final class ClusterOrder implements ClassOrderer {
-  /** For a class with a home of its own, during which the shared worker would end for idleness. */
-  static final int BEFORE_SHARED = 0;
-
   /** For a class that reads all runs of a shared cluster. */
   static final int WHILE_EMPTY = 1;
 

@@ -123,10 +123,7 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
     return run;
   }
 
-  /**
-   * Small batches make a trial last long enough for the master to stop it. With folds, the winner
-   * would train five times as long.
-   */
+  /** Small batches make a trial last long enough for the master to stop it. */
   private static String searchForAStoppedTrial(TestCluster cluster, String dataset) {
     String options =
         " --set learning-rate=0.000001..0.01 --runs 6 --epochs 27 --batch-size 2 --folds 1";

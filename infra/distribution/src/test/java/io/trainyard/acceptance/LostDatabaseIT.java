@@ -10,12 +10,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Order(ClusterOrder.BEFORE_SHARED)
 @Tag("long")
 class LostDatabaseIT {
   @Test

@@ -57,7 +57,6 @@ class OtherUsersIT {
 
   private List<InetSocketAddress> ports() throws IOException {
     assumeTrue(Files.exists(Path.of("/proc/net/tcp")), "finding open ports needs Linux");
-    cluster.wakeWorker();
     long supervisor =
         new ObjectMapper()
             .readTree(cluster.home().resolve("supervisor.json").toFile())
@@ -90,7 +89,6 @@ class OtherUsersIT {
 
   @Test
   void nodesAnswerOnlyTheOpenRoutesWithoutTheToken() throws IOException {
-    cluster.wakeWorker();
     List<String> nodes = new ArrayList<>(cluster.services(ServiceKind.MASTER));
     nodes.addAll(cluster.services(ServiceKind.WORKER));
     try (OtherUserRequests stranger = new OtherUserRequests()) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -68,22 +67,12 @@ class ReleasedClientIT {
     }
   }
 
-  /** A home of its own, because the clients read every run. */
   @BeforeAll
   static void createEmbeddedRun(@TempDir Path data) throws IOException {
-    embedded = TestCluster.embedded(Map.of());
-    // An added worker stays, and need not start again for each release.
-    embedded.succeed("worker", "add");
+    embedded = TestCluster.emptyShared();
     KindOfRun kind = KindOfRun.named(PICTURE_RUN);
     TinyDataset.TABLE.storeIn(embedded, data);
     embeddedRun = kind.creation().create(embedded, kind.dataset().storeIn(embedded, data));
-  }
-
-  @AfterAll
-  static void stopEmbeddedMode() {
-    if (embedded != null) {
-      embedded.close();
-    }
   }
 
   @BeforeParameterizedClassInvocation

@@ -20,7 +20,6 @@ class RunNamesIT {
 
   @Test
   void everyRouteTakesTheNameOfARunOrTheStartOfItsId() {
-    cluster.wakeWorker();
     String id = cancelledRun("by-name");
 
     for (String reference : new String[] {"by-name", id.substring(0, id.length() - 1)}) {

@@ -114,7 +114,6 @@ class ServingIT {
 
   @Test
   void aFloodGetsBusyWhileHeartbeatsArrive() {
-    cluster.wakeWorker();
     Set<String> outcomes = ConcurrentHashMap.newKeySet();
     Set<Instant> heartbeats = new HashSet<>();
 

@@ -8,13 +8,11 @@ import io.trainyard.contract.encoder.WeightsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code trainyard storage} in a home of its own, since it deletes what other tests fetch. */
-@Order(ClusterOrder.BEFORE_SHARED)
 @Tag("long")
 class StorageIT {
   private static final long WEIGHTS =

@@ -55,9 +55,21 @@ public final class TestCluster implements AutoCloseable {
   /** The embedded mode for all tests that do not break it; starts it if it is not running. */
   public static synchronized TestCluster shared() {
     if (shared == null || !shared.isOpen()) {
-      shared = embedded(Map.of());
+      TestCluster started = embedded(Map.of());
+      // An added worker does not end for idleness, so its JVM compiles the training only once.
+      started.succeed("worker", "add");
+      await().until(() -> !started.getJson("/api/v1/workers").path("workers").isEmpty());
+      shared = started;
     }
     return shared;
+  }
+
+  /** Replaces the shared embedded mode by an empty one, for a test that reads all its runs. */
+  static synchronized TestCluster emptyShared() {
+    if (shared != null) {
+      shared.close();
+    }
+    return shared();
   }
 
   /** Starts the embedded mode in a new home, with additional environment variables. */
@@ -91,6 +103,8 @@ public final class TestCluster implements AutoCloseable {
       // this computer could take the default ports while a killed process is restarted.
       sharedFull =
           start(Map.of("TRAINYARD_WORKER_HELD_BYTES", "0", "TRAINYARD_PORTS", "any"), "--full");
+      assertThat(sharedFull.services(ServiceKind.KAFKA)).hasSize(3);
+      assertThat(sharedFull.services(ServiceKind.CASSANDRA)).hasSize(2);
     }
     return sharedFull;
   }
@@ -252,16 +266,6 @@ public final class TestCluster implements AutoCloseable {
   /** Stores a fifth as many digits, for tests that need only some run. */
   public void storeSmallDigits() {
     SmallDigitsDataset.storeIn(home);
-  }
-
-  /** Makes sure that a worker runs for the next minute. The embedded mode starts one for a run. */
-  void wakeWorker() {
-    if (status().isEmbedded()) {
-      storeSmallDigits();
-      Map<String, Object> task =
-          Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 1, "folds", 1, "units", List.of(8));
-      awaitSuccess(json(post("/send_task/mlp", task)).required("runId").asText());
-    }
   }
 
   /**

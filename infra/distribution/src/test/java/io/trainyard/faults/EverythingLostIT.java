@@ -25,7 +25,8 @@ class EverythingLostIT extends FaultTest {
   void allRunsExistAfterwardsAndActiveOnesContinue() {
     FaultMeasurement measurement = cluster.measure("all processes killed");
     // With a fixed number of workers, the model stays the same when other runs take the helper.
-    ReferenceRun reference = cluster.referenceRun(2);
+    // The embedded mode has no helper, and can share the reference run of the other tests.
+    ReferenceRun reference = cluster.referenceRun(cluster.isEmbedded() ? null : 2);
     String model = reference.model();
     List<String> datasets = datasetIds();
     String training = submit(reference.task());

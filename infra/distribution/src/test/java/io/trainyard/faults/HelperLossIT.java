@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three workers train a run together while one of them, or a service, fails. */
@@ -106,20 +107,22 @@ class HelperLossIT extends ThreeWorkersTest {
     assertSameModel(run, 1);
   }
 
+  /** A slow process still does its work, so one does not hide the other. */
   @ParameterizedTest
-  @ValueSource(strings = {"helper", "owner", "master-1", "kafka-1", "redis"})
-  void slowProcessDoesNotChangeTheModel(String role) {
+  @CsvSource({"master-1, owner", "kafka-1, helper", "cassandra-1, redis"})
+  void slowProcessesDoNotChangeTheModel(String service, String role) {
     String run = startRun();
-    String service =
+    String other =
         switch (role) {
           case "helper" -> helperOf(run);
           case "owner" -> Objects.requireNonNull(client.runs().find(run).worker());
           default -> role;
         };
 
-    try (SlowedProcess slow = new SlowedProcess(processes, service)) {
+    try (SlowedProcess first = new SlowedProcess(processes, service);
+        SlowedProcess second = new SlowedProcess(processes, other)) {
       assertSameModel(run, 1);
-      assertThat(slow.pauses()).isGreaterThanOrEqualTo(3);
+      assertThat(List.of(first, second)).allMatch(slow -> slow.pauses() >= 3);
     }
   }
 
@@ -182,10 +185,10 @@ class HelperLossIT extends ThreeWorkersTest {
     assertThat(result.testAccuracy()).isGreaterThan(0.95);
   }
 
-  /** The owner trains the share of a fourth worker that does not exist or cannot help. */
+  /** The owner trains the share of a fourth worker that cannot help. */
   @Test
   void helperWithoutNetworkOrEnoughMemoryCostsOnlyItsShare() throws IOException {
-    String expected = modelOf(awaitEnd(submitForFourWorkers()));
+    String expected = modelWithAHelperThatLacksMemory();
 
     try (CuttableConnection redis = new CuttableConnection(processes.port("redis"));
         UnsupervisedNode fourth =
@@ -200,15 +203,18 @@ class HelperLossIT extends ThreeWorkersTest {
       assertThat(modelOf(awaitEnd(run))).isEqualTo(expected);
       redis.restore();
     }
+  }
 
+  private static String modelWithAHelperThatLacksMemory() {
     // Its name comes last, and so does its turn to own a run.
     try (UnsupervisedNode small =
         UnsupervisedNode.worker(
             observed, "worker-small", Map.of("TRAINYARD_WORKER_HELD_BYTES", "0"))) {
-      assertThat(modelOf(awaitEnd(submitForFourWorkers()))).isEqualTo(expected);
+      String model = modelOf(awaitEnd(submitForFourWorkers()));
       assertThat(UnsupervisedNode.folder(observed, small.name()).resolve("log"))
           .content()
           .contains("does not fit into this worker's memory");
+      return model;
     }
   }
 

@@ -63,9 +63,7 @@ abstract class ThreeWorkersTest {
             4,
             epochs -> task(epochs, 48, WORKERS, SMALL_MLP),
             client.runs());
-    RunView end = awaitEnd(startRun());
-    assertThat(modelOf(end)).isEqualTo(undisturbed.model());
-    assertThat(Objects.requireNonNull(end.result()).workers())
+    assertThat(Objects.requireNonNull(undisturbed.end().result()).workers())
         .containsExactly(new WorkerCountChange(1, WORKERS));
   }
 

@@ -40,6 +40,8 @@ class DesktopIT {
             "synthetic-digits",
             "--epochs",
             "1",
+            "--units",
+            "32",
             "--name",
             "window-run");
     assertThat(trained.exitCode()).as(trained.err()).isZero();

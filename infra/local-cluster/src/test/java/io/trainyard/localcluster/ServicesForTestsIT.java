@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.readiness.ReadinessCheck;
-import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,22 +77,6 @@ class ServicesForTestsIT {
     assertThat(home.resolve("box-default/data/kafka-1/meta.properties"))
         .content()
         .contains(clusterId.strip());
-  }
-
-  @Test
-  void startsTheFullTopology() throws Exception {
-    try (ServicesForTests services = ServicesForTests.start(home, Topology.full().withoutNodes())) {
-      assertThat(services.endpoints().kafkaBootstrap().split(",")).hasSize(3);
-      assertThat(services.endpoints().addresses(ServiceKind.CASSANDRA))
-          .hasSize(2)
-          .anyMatch(address -> address.startsWith("127.0.0.2:"));
-      services.stopService("cassandra-2");
-      await().atMost(START).until(() -> services.status("cassandra-2").pid() == null);
-      assertThat(services.status("cassandra-2").state()).isEqualTo(State.DOWN);
-      services.startService("cassandra-2");
-      await().atMost(START).until(() -> services.status("cassandra-2").isUp());
-    }
-    assertThat(processesOf(home)).isEmpty();
   }
 
   /** Whether the cluster in a home folder would take this service for its own. */

@@ -119,7 +119,7 @@ public final class Chunk {
     return format == NumberFormat.FLOAT;
   }
 
-  /** Writes the first floats of an item in their order, many times faster than one by one. */
+  /** Writes the first floats of an item in their order. */
   void copyFloats(int index, float[] into, int offset, int count) {
     buffer.slice(start(index) + labels.bytes(), itemBytes).asFloatBuffer().get(into, offset, count);
   }

@@ -1,9 +1,12 @@
 package io.trainyard.store.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.ServicesForTests;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.CassandraSettings;
@@ -51,18 +54,16 @@ public final class CassandraTestPair implements AutoCloseable {
     services.stopService(SECOND);
     process.destroyForcibly();
     process.onExit().join();
+    Awaitility.await()
+        .until(
+            () -> services.status(SECOND),
+            status -> status.pid() == null && status.state() == State.DOWN);
   }
 
   /** Starts the second node again and returns when it accepts connections. */
   public void returnSecond() {
-    Awaitility.await()
-        .ignoreExceptions()
-        .until(
-            () -> {
-              // The supervisor ignores a release before it has noticed the end of the process.
-              services.startService(SECOND);
-              return services.status(SECOND).isUp();
-            });
+    services.startService(SECOND);
+    Awaitility.await().until(() -> services.status(SECOND).isUp());
   }
 
   public void freezeSecond() {
@@ -75,6 +76,10 @@ public final class CassandraTestPair implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    List<Long> pids = List.of(services.pid("cassandra-1"), services.pid(SECOND));
     services.close();
+    assertThat(pids)
+        .as("processes after the stop")
+        .noneMatch(pid -> ProcessHandle.of(pid).isPresent());
   }
 }

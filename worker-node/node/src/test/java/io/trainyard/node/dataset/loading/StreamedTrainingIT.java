@@ -96,7 +96,8 @@ class StreamedTrainingIT {
   }
 
   private static double accuracy(LoadedDataset dataset) throws IOException {
-    Hyperparameters hyperparameters = new Hyperparameters(EPOCHS, 128, 0.001, 42L);
+    Hyperparameters hyperparameters =
+        new Hyperparameters(EPOCHS, 128, 0.001, 42L, Map.of("units", List.of(128)));
     NetworkLayout layout =
         NetworkLayout.of(
             ModelType.MLP,
