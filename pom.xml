@@ -129,7 +129,7 @@
       Without it, the JVM reserves too little room for compiled code.
     -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jit>
-    <!-- Instead of that, for tests that train: the compilers as in a node, see NodeJvmTuning. -->
+    <!-- Instead of that, for tests that train: what NodeJvmTuning sets for a node's training. -->
     <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=1000000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::*</test.simd>
     <!-- JVM options that only one operating system has. -->
     <test.os/>
@@ -284,7 +284,6 @@
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
