@@ -40,8 +40,6 @@ class DesktopIT {
             "synthetic-digits",
             "--epochs",
             "1",
-            "--units",
-            "32",
             "--name",
             "window-run");
     assertThat(trained.exitCode()).as(trained.err()).isZero();
