@@ -50,6 +50,9 @@ def test_receipts_are_counted_by_week_and_newer_ones_in_the_same_way(cluster):
     assert list(own.time[:2]) == list(pd.to_datetime(["2024-09-30", "2024-10-07"]))
     assert newer.time[0] == pd.Timestamp("2024-10-14")
     assert np.abs(newer.prediction - 35).max() < 1
+    with pytest.warns(trainyard.DataWarning, match="2024-10-14, seems to be unfinished") as warned:
+        model.predict(receipts("2024-09-30", "2024-10-15"))
+    assert warned[0].filename == __file__
 
 
 def test_the_master_checks_how_rows_become_series(cluster):

@@ -7,6 +7,9 @@ import pytest
 from PIL import Image
 from samples import houses, two_kinds
 
+import trainyard
+from trainyard.rows import as_items
+
 pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
 
 
@@ -20,6 +23,29 @@ def test_a_frame_keeps_its_index_and_types(prices):
     assert (answers.low < answers.prediction).all()
     assert (answers.prediction < answers.high).all()
     assert set(answers.notes) == {""}
+
+
+def test_rows_in_other_forms_get_the_answers_of_their_frame(prices):
+    new = houses(3, seed=2).drop(columns="price")
+    expected = list(prices.predict(new).prediction)
+
+    for rows in (new.to_dict("records"), new.to_dict("list"), (row for _, row in new.iterrows())):
+        assert list(prices.predict(rows).prediction) == expected
+    for row in (new.iloc[1], new.iloc[1].to_dict()):
+        assert list(prices.predict(row).prediction) == pytest.approx(expected[1:2])
+    assert len(prices.propose(new.to_dict("records"))) == 3
+
+
+@pytest.mark.parametrize("rows", [np.ones((2, 4)), [[80, 10]], [80, 10], 80, ["a", None]])
+def test_cells_without_names_are_refused(prices, rows):
+    with pytest.raises(trainyard.TrainyardError, match="Give a data frame"):
+        prices.predict(rows)
+
+
+def test_a_series_of_texts_is_no_row():
+    inputs = {"preparation": {"texts": [{"name": "review"}]}}
+
+    assert as_items(pd.Series(["good", "bad"], index=["a", "b"]), inputs) == ["good", "bad"]
 
 
 def test_the_model_has_learned_from_categories_truth_values_and_dates(prices):

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from . import frames, predictions, proposals
+from . import frames, predictions, proposals, rows
 from .estimate import Estimate
 from .rest import Json, Rest, path
 
@@ -66,28 +66,30 @@ class Model:
 
     def predict(
         self,
-        items: predictions.Items | frames.Convertible | None = None,
+        items: rows.Given | None = None,
         *,
         strict: bool = False,
         totals: bool = False,
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
-        A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
+        Rows can also be dicts. Notes about the history of a forecast arrive as a `DataWarning`.
+
+        A frame keeps its index and columns. With `strict`, a row with a missing or unusual cell
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next
         times: from the end of a newer history, or without items from its own. With `totals`, it
         has one row for each series, with the sum over the horizon and its range. Tags are joined by
         "|", and each has a column such as `probability_red`.
         """
-        return predictions.predict(self._rest, self._route, frames.as_pandas(items), strict, totals)
+        return predictions.predict(self._rest, self._route, items, strict, totals)
 
-    def propose(self, items: predictions.Items | frames.Convertible) -> pd.DataFrame:
+    def propose(self, items: rows.Given) -> pd.DataFrame:
         """Proposes labels, the most doubtful first, for `Cluster.change`.
 
         A frame or texts come back with the label column and `doubt`, for `add`. Files and folders
         give the columns `file`, `item`, `label` and `doubt`, for `labels`.
         """
-        return proposals.propose(self._rest, self._route, frames.as_pandas(items))
+        return proposals.propose(self._rest, self._route, items)
 
     def train_again(self, dataset: str | None = None, *, progress: bool = True) -> "Model":
         """Trains with the same settings on the newest version of the dataset, or on this one."""

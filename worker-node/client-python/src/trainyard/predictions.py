@@ -1,19 +1,19 @@
 """Sends items to a model, and reads its answers."""
 
 import io
+import json
 import os
 import tempfile
-from collections.abc import Sequence
+import warnings
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
 from . import frames, uploads
-from .errors import TrainyardError
+from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest
-
-Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
+from .rows import Given, Items, as_items
 
 _ROW = "trainyard-row"
 FILES_IN_A_REQUEST = 100
@@ -24,13 +24,14 @@ PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
 def predict(
-    rest: Rest, route: str, items: Items | None, strict: bool, totals: bool = False
+    rest: Rest, route: str, new: Given | None, strict: bool, totals: bool = False
 ) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     other = inputs.get("other", {})
     tags = "tagLabel" in (inputs.get("preparation") or other)
     query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
+    items = None if new is None else as_items(new, inputs)
     if other.get("type") == "forecast":
         return _forecast(asker, items, other, totals)
     if items is None:
@@ -82,6 +83,9 @@ def _forecast(
         forecast = asker.whole(history)
     else:
         raise TrainyardError("INVALID_REQUEST", "A forecast takes one frame or one table file.")
+    # Other answers have their notes in a column.
+    for sentence in asker.notes:
+        warnings.warn(sentence, DataWarning, stacklevel=4)
     if preparation["step"]["unit"] not in ("YEAR", "NUMBER"):
         for column in ("from", "to") if totals else (time,):
             forecast[column] = pd.to_datetime(forecast[column])
@@ -107,6 +111,7 @@ class _Asker:
         self._query = query
         self._classes = classes
         self._tags = [f"probability_{tag}" for tag in classes] if tags else []
+        self.notes: list[str] = []
 
     def frame(self, frame: pd.DataFrame) -> pd.DataFrame:
         # With its number, a row of gaps is no empty line, and each answer finds its row.
@@ -149,6 +154,7 @@ class _Asker:
     def _ask(self, **body: Any) -> pd.DataFrame:
         accept = {"Accept": "text/csv"}
         answer = self._rest.send("POST", self._route, params=self._query, headers=accept, **body)
+        self.notes += json.loads(answer.headers.get("Trainyard-Predictions", "{}")).get("notes", [])
         cells = pd.read_csv(io.BytesIO(answer.content), dtype=str, header=None, na_filter=False)
         return cells[1:].set_axis(list(cells.iloc[0]), axis="columns").reset_index(drop=True)
 

@@ -11,10 +11,12 @@ import pandas as pd
 from . import changes, frames, predictions, uploads
 from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest
+from .rows import Given, as_items
 
 
-def propose(rest: Rest, route: str, items: predictions.Items) -> pd.DataFrame:
+def propose(rest: Rest, route: str, new: Given) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
+    items = as_items(new, inputs)
     preparation = inputs.get("preparation", {})
     if inputs.get("other", {}).get("type") == "forecast":
         raise TrainyardError("INVALID_REQUEST", "A forecast has no labels to propose.")
