@@ -83,7 +83,7 @@ final class NumberEvaluator implements Evaluator {
   private static double margin(double[] sorted) {
     int count = sorted.length;
     if (count > STUDENT.length) {
-      return sorted[(int) Math.round(0.9 * (count + 1)) - 1];
+      return sorted[(int) Math.ceil(9.0 * (count + 1) / 10) - 1];
     }
     double squared = Arrays.stream(sorted).map(off -> off * off).sum();
     return count == 0 ? Numbers.GUESSING_MARGIN : STUDENT[count - 1] * Math.sqrt(squared / count);

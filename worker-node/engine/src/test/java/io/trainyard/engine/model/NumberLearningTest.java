@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NumberLearningTest {
@@ -62,6 +63,17 @@ class NumberLearningTest {
     }
     assertThat(fast.isFast()).isTrue();
     assertThat(fast.parameters()).containsExactly(reference.parameters(), within(1e-5f));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 9", "15, 15", "18, 18", "19, 18", "28, 27", "29, 27"})
+  void theMarginIsTheSmallestResidualThatCoversNineInTen(int residuals, int rank) {
+    Evaluator evaluator = NUMBERS.newEvaluator();
+    for (int i = 1; i <= residuals; i++) {
+      evaluator.add(batch(20), new float[] {i / 10f});
+    }
+
+    assertThat(evaluator.result().margin()).isCloseTo(rank / 10.0, within(0.01));
   }
 
   @Test
