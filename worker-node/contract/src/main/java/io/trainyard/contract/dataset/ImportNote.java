@@ -194,11 +194,14 @@ public enum ImportNote {
 
   /** This and the following say why an item is invalid, after its place. */
   CELL_FILLED,
+  CELLS_FILLED,
   CELL_EMPTY,
   CELL_UNREADABLE,
   CELL_UNKNOWN,
   CELL_RARE,
   CELL_BEYOND_RANGE,
+  CELL_FILLED_BEYOND_RANGE,
+  CELL_OTHER_UNIT,
   CELL_WITH_ZONE,
   CELL_WITHOUT_ZONE,
   CELL_WITHOUT_TEXT,

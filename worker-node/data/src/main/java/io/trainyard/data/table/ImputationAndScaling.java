@@ -8,7 +8,10 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.NumberCells;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.TableColumn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -132,8 +135,22 @@ final class ImputationAndScaling {
         means[i],
         deviation > 0 ? deviation : 1,
         column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
-        example,
+        withUnit(i, syntax, example),
         derived(i));
+  }
+
+  /** A prediction tells the unit by the example, whose row can have a gap or one of many units. */
+  private String withUnit(int i, NumericColumnFormat syntax, String example) {
+    ColumnProfile profile = columns.get(i).profile();
+    boolean bare = example.isEmpty() || NumberCells.unit(example).isEmpty();
+    boolean misleads = bare ? !profile.unit().isEmpty() : profile.hasMixedUnits();
+    if (!misleads) {
+      return example;
+    }
+    char mark = syntax == NumericColumnFormat.DECIMAL_COMMA ? ',' : '.';
+    String typical =
+        (ValueText.of(median(i), null).replace('.', mark) + " " + profile.unit()).strip();
+    return Double.isNaN(CellParser.of(syntax).parse(typical)) ? example : typical;
   }
 
   private boolean learnsFromGaps(int i) {

@@ -36,6 +36,7 @@ public final class ColumnProfile {
   private long otherWords;
   private int differentWords;
   private String unit = "";
+  private long cellsWithUnit;
   private boolean mixedUnits;
   private boolean manyTexts;
   private @Nullable ColumnWords words;
@@ -71,7 +72,7 @@ public final class ColumnProfile {
 
   private void examine(CharSequence text, long count) {
     if (numbers.add(text, count)) {
-      examineUnit(NumberCells.unit(text));
+      examineUnit(NumberCells.unit(text), count);
     } else if (GapWords.isCertain(text)) {
       gaps += count;
     } else if (GapWords.isPossible(text)) {
@@ -81,10 +82,11 @@ public final class ColumnProfile {
     }
   }
 
-  private void examineUnit(String found) {
+  private void examineUnit(String found, long count) {
     if (!found.isEmpty()) {
       mixedUnits |= !unit.isEmpty() && !unit.equals(found);
       unit = found;
+      cellsWithUnit += count;
     }
   }
 
@@ -171,11 +173,16 @@ public final class ColumnProfile {
     return times;
   }
 
+  /** The unit of most of its values; empty if they have none, or not always the same. */
+  public String unit() {
+    return mixedUnits || 2 * cellsWithUnit <= cells - empty - gaps - possibleGaps ? "" : unit;
+  }
+
   boolean hasUnit() {
     return !unit.isEmpty();
   }
 
-  boolean hasMixedUnits() {
+  public boolean hasMixedUnits() {
     return mixedUnits;
   }
 

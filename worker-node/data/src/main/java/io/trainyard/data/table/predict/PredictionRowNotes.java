@@ -38,7 +38,6 @@ final class PredictionRowNotes {
 
   private final Map<String, Long> textNotes = new LinkedHashMap<>();
   private final Map<String, Cells> gapsOfRows = new LinkedHashMap<>();
-  private long rows;
 
   /** The cells of one column with the same fault. */
   private static final class Cells {
@@ -71,6 +70,13 @@ final class PredictionRowNotes {
     }
   }
 
+  /** The width of a range allows for gaps only in columns that had them. A row says it once. */
+  void checkRangeOfGap(InputColumn input) {
+    if (!input.learnsFromGaps()) {
+      textNotes.put(ImportNote.CELL_FILLED_BEYOND_RANGE.sentence(), 1L);
+    }
+  }
+
   /** Notes a gap, unless another note about its column says already that it was filled. */
   void addFilled(InputColumn input) {
     if (!missing.containsKey(input.name()) && !unknown.containsKey(input.name())) {
@@ -91,6 +97,10 @@ final class PredictionRowNotes {
         .ifPresent(note -> textNotes.merge(note.sentence(input.name()), 1L, Long::sum));
   }
 
+  void checkUnit(NumberInput input, String text) {
+    Units.difference(input, text).ifPresent(note -> textNotes.merge(note, 1L, Long::sum));
+  }
+
   /** Notes a text that is empty or was cut. */
   void checkText(TextColumn column, String text, String cut) {
     if (text.isEmpty()) {
@@ -101,10 +111,10 @@ final class PredictionRowNotes {
     }
   }
 
-  /** Adds the notes of a further row, but its gaps only if they turn out to fill a whole column. */
+  /** Adds the notes of a further row, without gaps of a kind that the model has learned. */
   void addRow(PredictionRowNotes row) {
-    rows++;
     addAll(gapsOfRows, row.filled);
+    gapsOfRows.values().removeIf(cells -> cells.input.learnsFromGaps());
     addAll(missing, row.missing);
     addAll(unknown, row.unknown);
     addAll(shares, row.shares);
@@ -133,9 +143,7 @@ final class PredictionRowNotes {
     }
     unknown.values().forEach(cells -> sentences.add(unknown(cells)));
     filled.values().forEach(cells -> sentences.add(counted(filled(cells), cells.count)));
-    gapsOfRows.values().stream()
-        .filter(cells -> rows > 1 && cells.count == rows && !cells.input.learnsFromGaps())
-        .forEach(cells -> sentences.add(counted(filled(cells), rows)));
+    sentences.addAll(aboutGapsOfRows());
     shares.values().forEach(cells -> sentences.add(counted(share(cells), cells.count)));
     textNotes.forEach((note, count) -> sentences.add(counted(note, count)));
     int more = sentences.size() - MAX_NOTES;
@@ -145,6 +153,17 @@ final class PredictionRowNotes {
     List<String> first = new ArrayList<>(sentences.subList(0, MAX_NOTES));
     first.add(more + " more columns have such cells.");
     return first;
+  }
+
+  private List<String> aboutGapsOfRows() {
+    if (gapsOfRows.size() <= FEW_MISSING) {
+      return gapsOfRows.values().stream()
+          .map(cells -> counted(filled(cells), cells.count))
+          .toList();
+    }
+    long count = gapsOfRows.values().stream().mapToLong(cells -> cells.count).sum();
+    String names = Words.some(List.copyOf(gapsOfRows.keySet()), MISSING_NAMED);
+    return List.of(ImportNote.CELLS_FILLED.sentence(count, names));
   }
 
   private void addMissingColumns(boolean learnedGaps, String result, List<String> sentences) {

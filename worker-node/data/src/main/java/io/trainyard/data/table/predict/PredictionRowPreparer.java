@@ -119,6 +119,9 @@ public final class PredictionRowPreparer {
           cell == null ? Double.NaN : usable(inputs.get(i), cell, value(i, cell, ofRow), ofRow);
       if (Double.isNaN(values[i])) {
         ofRow.addFilled(inputs.get(i));
+        if (answersWithRange) {
+          ofRow.checkRangeOfGap(inputs.get(i));
+        }
       }
     }
     List<String> cutTexts =
@@ -203,6 +206,7 @@ public final class PredictionRowPreparer {
     } else if (inputs.get(input) instanceof NumberInput known) {
       ofRow.checkPercentage(known, value, text);
       ofRow.checkZone(known, text);
+      ofRow.checkUnit(known, text);
     }
     return value;
   }
@@ -221,7 +225,8 @@ public final class PredictionRowPreparer {
 
   /**
    * What people should know about the rows so far, one sentence each: dates with two meanings,
-   * missing columns, words that the training data did not have, and texts that should be numbers.
+   * missing columns, filled cells, other units, words that the training data did not have, and
+   * texts that should be numbers.
    */
   public List<String> notes() {
     return Stream.concat(meanings.stream(), notes.sentences().stream()).toList();

@@ -318,6 +318,11 @@ class NumberLabelTest {
 
     assertThat(preparer.encode(Map.of("area", "1e39", "garden", "no")).numbers())
         .isEqualTo(preparer.encode(Map.of("area", "", "garden", "no")).numbers());
-    assertThat(preparer.notes()).singleElement().asString().contains("\"1e39\"");
+    assertThat(preparer.notes())
+        .containsExactly(
+            "Column area has \"1e39\" instead of a number; 54.5 is used instead.",
+            "Column area has no value; 54.5 is used instead.",
+            "The range does not hold for a row that lacks a value: the error can be far larger"
+                + " (2 rows).");
   }
 }

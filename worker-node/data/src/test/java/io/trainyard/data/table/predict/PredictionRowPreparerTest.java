@@ -166,6 +166,21 @@ public class PredictionRowPreparerTest {
   }
 
   @Test
+  void countsTheGapsOfManyColumnsInOneSentence() throws IOException {
+    try (ParsedDataset table = tables.read(TABLE)) {
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
+
+      preparer.encode(Map.of("day", "", "size", "", "colour", "red", "wild", "no"));
+      preparer.encode(Map.of("day", "", "size", 1, "colour", "", "wild", ""));
+
+      assertThat(preparer.notes())
+          .singleElement()
+          .asString()
+          .startsWith("5 cells of the columns day, size, colour");
+    }
+  }
+
+  @Test
   void namesManyMissingColumnsInOneSentence() throws IOException {
     String names = IntStream.range(0, 40).mapToObj(i -> "x" + i).collect(Collectors.joining(","));
     String rows =
@@ -234,7 +249,11 @@ public class PredictionRowPreparerTest {
           .hasSize(table.features().size());
       assertThat(rows.next().orElseThrow()).containsEntry("colour", "red");
       assertThat(rows.next()).isEmpty();
-      assertThat(preparer.notes()).containsExactly("There is no column wild; 0 is used instead.");
+      assertThat(preparer.notes())
+          .containsExactly(
+              "There is no column wild; 0 is used instead.",
+              "Column day has no value; 2026-03-13 is used instead.",
+              "Column colour has no value; blue is used instead.");
     }
     assertThatThrownBy(
             () ->

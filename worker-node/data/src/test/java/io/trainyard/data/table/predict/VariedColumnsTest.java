@@ -215,7 +215,9 @@ class VariedColumnsTest {
     rows.encode(Map.of("age", "NA", "size", 1));
 
     assertThat(rows.notes())
-        .containsExactly("Column age has no value; 1.5 is used instead (2 rows).");
+        .containsExactly(
+            "Column age has no value; 1.5 is used instead (2 rows).",
+            "Column size has no value; 489 is used instead.");
   }
 
   @ParameterizedTest

@@ -94,6 +94,8 @@ final class AdditionReader {
       addFile(files.get(part), byPart.getOrDefault(part, List.of(Addition.ofFile(part))), scratch);
     }
     notes.addAll(preparer.notes());
+    // The preparer words its notes for predictions, but an added item gets no range.
+    notes.removeIf(note -> note.startsWith("The range does not hold"));
     if (unlabelled > 0) {
       notes.add(ImportNote.ADDED_WITHOUT_LABEL.sentence(unlabelled));
     }

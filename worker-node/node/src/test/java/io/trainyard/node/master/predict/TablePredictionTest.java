@@ -207,7 +207,10 @@ class TablePredictionTest {
         .hasSize(3)
         .extracting(ItemPrediction::number)
         .containsOnly(new PredictedNumber(30, 30 - 10 * 1.645, 30 + 10 * 1.645));
-    assertThat(summary.notes()).singleElement().asString().contains("2 cells", "1e39");
+    assertThat(summary.notes())
+        .satisfiesExactly(
+            note -> assertThat(note).contains("2 cells", "1e39"),
+            note -> assertThat(note).startsWith("The range does not hold").endsWith("(2 rows)."));
     assertThat(predictionService.predict("run-a", new Item.Row(Map.of("age", 22))).number())
         .isEqualTo(predictions.get(0).number());
   }

@@ -15,5 +15,5 @@
     type: string
     enum: {{fitChoices}}
 - name: strict
-  description: Whether to refuse a row with a cell that is missing or cannot be read.
+  description: Whether to refuse a row with a cell that is missing, cannot be read or has another unit.
   schema: {type: boolean, default: false}
