@@ -125,6 +125,15 @@ class TableVersionsTest extends VersionsFixture {
   }
 
   @Test
+  void anAddedRowWithAGapGetsNoNoteAboutARange() throws IOException {
+    store(text("n.csv", table(90, row -> row * 7 % 90 + ".25")), Map.of("predict", "number"));
+
+    change(correct(line(2, "label", "3.5")), text("m.csv", "x,y,label\n,2,40\n"));
+
+    assertThat(notes).singleElement().asString().startsWith("Column x has no value");
+  }
+
+  @Test
   void changesTagsAlsoWhenTheyNeedAnotherByte() throws IOException {
     store(
         text("t.csv", table(96, row -> "t" + row % 8 + "|t" + (row + 1) % 8)),
