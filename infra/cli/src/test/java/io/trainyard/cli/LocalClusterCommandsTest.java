@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalClusterCommandsTest {
   @TempDir Path home;
@@ -73,6 +76,18 @@ class LocalClusterCommandsTest {
 
     assertThat(commandSession.run("join", "127.0.0.1:1", "TOKEN", "--workers", "99")).isEqualTo(1);
     assertThat(commandSession.err()).contains("1 to 64 workers, not 99");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-B", "-h", "-V", "--"})
+  void joinTakesATokenThatBeginsWithADash(String start) {
+    CommandSession commandSession = new CommandSession(home, false, "");
+    String gateway = "127.0.0.1:" + PortAvailability.ofThisMachine().anyFree("127.0.0.1");
+    String token = start + "a".repeat(42);
+
+    assertThat(commandSession.run("join", gateway, token, "--name", "laptop")).isEqualTo(1);
+    assertThat(commandSession.err()).as("it tries to connect").contains(gateway);
+    assertThat(commandSession.run("join", gateway, token, "--nmae", "laptop")).isEqualTo(2);
   }
 
   @Test

@@ -20,15 +20,23 @@ import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.sharing.JoinedHome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard join}: starts workers here for the cluster of another computer. */
-@Command(name = "join", mixinStandardHelpOptions = true)
+@Command(
+    name = "join",
+    mixinStandardHelpOptions = true,
+    preprocessor = JoinCommand.TokenWithDash.class)
 public final class JoinCommand implements Callable<Integer> {
   private final Console console;
 
@@ -46,6 +54,16 @@ public final class JoinCommand implements Callable<Integer> {
 
   @Option(names = "--name")
   private @Nullable String name;
+
+  /** A token of an earlier version can begin with a dash. After a blank, it is no option. */
+  static final class TokenWithDash implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec argument, Map<String, Object> info) {
+      words.replaceAll(word -> word.startsWith("-") && JoinToken.isToken(word) ? " " + word : word);
+      return false;
+    }
+  }
 
   public JoinCommand(Console console) {
     this.console = console;

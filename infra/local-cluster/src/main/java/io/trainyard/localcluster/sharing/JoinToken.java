@@ -23,6 +23,10 @@ public record JoinToken(String secret, String fingerprint) {
     return new JoinToken(token.substring(0, PART), token.substring(PART));
   }
 
+  public static boolean isToken(String word) {
+    return TEXT.matcher(word).matches();
+  }
+
   public String text() {
     return secret + fingerprint;
   }

@@ -13,10 +13,12 @@ final class Secrets {
 
   private Secrets() {}
 
+  /** None begins with a dash, which {@code trainyard join} up to 0.4.0 takes for an option. */
   static String random() {
     byte[] bytes = new byte[BYTES];
     RANDOM.nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    return secret.startsWith("-") ? random() : secret;
   }
 
   static String hash(String secret) {
