@@ -46,7 +46,10 @@ class DiskFullEmbeddedIT {
       }
       try {
         assertRefusesWrites(cluster);
-        assertThat(runIds(cluster)).as("reading works").contains(run).isEqualTo(runs);
+        assertThat(runIds(cluster))
+            .as("reading works")
+            .contains(run, reference.end().runId())
+            .isEqualTo(runs);
       } finally {
         disk.empty();
       }
