@@ -512,8 +512,11 @@
             <configuration>
               <fork>false</fork>
               <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial,-requires-automatic,-classfile</arg>
+                <!-- "path" would warn of missing jars that the manifests of Cassandra's libraries name. -->
+                <arg>-Xlint:all,-processing,-serial,-requires-automatic,-classfile,-path</arg>
                 <arg>${compiler.warnings}</arg>
+                <!-- .ci/run provides this class. Without it, the linters only take longer. -->
+                <arg>-XDprocloader=SharedPluginLoader</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.trainyard -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>

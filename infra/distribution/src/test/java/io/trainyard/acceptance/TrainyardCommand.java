@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One call of {@code trainyard}. A new JVM costs more than a second, so commands that only send
- * requests to a running master run in the JVM of the test. With {@code -Dtest.program=PATH}, every
- * command starts that program.
+ * One call of {@code trainyard}. A new JVM costs more than a second, so commands that start no
+ * process of their own run in the JVM of the test. With {@code -Dtest.program=PATH}, every command
+ * starts that program.
  */
 record TrainyardCommand(Path home, Map<String, String> environment, List<String> arguments) {
   private static final Path FOLDER = Path.of("").toAbsolutePath();
   private static final String PROGRAM_PROPERTY = "test.program";
-  private static final Set<String> ONLY_REQUESTS =
+  private static final Set<String> IN_THIS_JVM =
       Set.of(
           "train",
           "search",
@@ -54,7 +54,10 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
           "predict",
           "export",
           "import",
-          "token");
+          "token",
+          "status",
+          "worker",
+          "down");
 
   ShellCommand.Result run() {
     return needsProcess()
@@ -65,7 +68,7 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
   /** Variables such as PATH act on a whole process. */
   private boolean needsProcess() {
     return System.getProperty(PROGRAM_PROPERTY) != null
-        || !ONLY_REQUESTS.contains(arguments.get(0))
+        || !IN_THIS_JVM.contains(arguments.get(0))
         || !environment.keySet().stream().allMatch(name -> name.matches("TRAINYARD_.*|NO_COLOR"))
         || !isRunning();
   }

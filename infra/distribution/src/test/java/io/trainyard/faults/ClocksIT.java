@@ -68,7 +68,7 @@ class ClocksIT extends FaultTest {
     cluster.awaitCheckpoint(training);
     order.add(training);
     order.add(completeRun());
-    order.add(runWhileBrokerLeads(shiftedClock));
+    order.addAll(runsWhileBrokerLeads(shiftedClock));
     cluster.processes().awaitAllUp();
     BrokerControl.awaitAllReplicas(cluster);
     order.add(completeRun());
@@ -84,8 +84,11 @@ class ClocksIT extends FaultTest {
     measurement.print("runs listed in the right order", order.size());
   }
 
-  /** Completes a run while a broker with a shifted clock writes the timestamps of the journal. */
-  private String runWhileBrokerLeads(Map<String, String> shiftedClock) throws Exception {
+  /**
+   * Completes runs until a broker with a shifted clock has written the timestamp of one. On a busy
+   * computer, the broker can lose the lead in between.
+   */
+  private List<String> runsWhileBrokerLeads(Map<String, String> shiftedClock) throws Exception {
     String bootstrap = String.join(",", cluster.cluster().services(ServiceKind.KAFKA));
     try (Admin admin =
             new KafkaClients(bootstrap, "clocks", cluster.cluster().login().kafkaClient())
@@ -102,14 +105,22 @@ class ClocksIT extends FaultTest {
           .until(() -> !leads(admin, broker));
       Process process = replacement.start();
       try {
-        awaitLeadership(admin, broker);
-        Instant now = Instant.now();
-        String run = completeRun();
-        Duration difference = Duration.between(now, cluster.runs().find(run).since());
-        assertThat(difference)
-            .as("difference of the clocks")
-            .isGreaterThan(SHIFT.minus(FaultTestCluster.TIMEOUT));
-        return run;
+        List<String> runs = new ArrayList<>();
+        await("a run has the shifted time")
+            .atMost(FaultTestCluster.TIMEOUT)
+            .pollInSameThread()
+            .until(
+                () -> {
+                  awaitLeadership(admin, broker);
+                  String run = completeRun();
+                  runs.add(run);
+                  return cluster
+                      .runs()
+                      .find(run)
+                      .since()
+                      .isAfter(Instant.now().plus(SHIFT.dividedBy(2)));
+                });
+        return runs;
       } finally {
         ClusterProcesses.kill(process.toHandle());
       }

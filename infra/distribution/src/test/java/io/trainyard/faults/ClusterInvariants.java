@@ -122,11 +122,16 @@ final class ClusterInvariants {
         // Services create and delete files during the search.
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)
         .untilAsserted(() -> assertThat(stagedFiles()).isEmpty());
+    ResourceUsage usage = new ResourceUsage();
     await("I8: threads and heap")
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(INTERVAL)
-        .untilAsserted(() -> ResourceUsage.of(cluster).checkAgainst(cluster.baseLine()));
+        .untilAsserted(
+            () -> {
+              usage.update(cluster);
+              usage.checkAgainst(cluster.baseLine());
+            });
     assertThat(cluster.client().runs().list(RunQuery.all(500)).runs())
         .as("I7: every run has ended or is paused")
         .allMatch(run -> run.state().isTerminal() || run.state() == RunState.PAUSED);

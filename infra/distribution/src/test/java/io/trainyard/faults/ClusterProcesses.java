@@ -5,6 +5,7 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -28,7 +29,9 @@ final class ClusterProcesses {
 
   LocalClusterStatus status() {
     try {
-      return supervisorClient.status().orElseThrow();
+      return supervisorClient
+          .status()
+          .orElseThrow(() -> new IllegalStateException("no supervisor answers"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -38,12 +41,20 @@ final class ClusterProcesses {
     return status().services().stream()
         .filter(service -> service.name().equals(name))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow(() -> new IllegalStateException(name + " is not in " + status()));
   }
 
   /** The process of a running service. */
   ProcessHandle process(String service) {
-    return ProcessHandle.of(Objects.requireNonNull(service(service).pid(), service)).orElseThrow();
+    return ProcessHandle.of(Objects.requireNonNull(service(service).pid(), service))
+        .orElseThrow(() -> new IllegalStateException(service + " has ended: " + status()));
+  }
+
+  /** Also true if it has been removed already, but not after a crash. */
+  boolean isBeingRemoved(String name) {
+    return status().services().stream()
+        .filter(service -> service.name().equals(name))
+        .allMatch(service -> service.state() == State.STOPPING || service.state() == State.DOWN);
   }
 
   /** The HTTP address of a node. */

@@ -58,7 +58,10 @@ class DiskFullEmbeddedIT {
       assertThat(end.state()).as(end.reason()).isEqualTo(RunState.SUCCEEDED);
       assertThat(FaultTestCluster.modelOf(end)).isEqualTo(reference.model());
       cluster.client().datasets().add(upload(), (sent, of) -> {});
-      assertThat(cluster.health("storage").status()).isEqualTo(Health.State.UP);
+      // The master repeats its last answer for a second, and calls a slow check DEGRADED.
+      await("/health reports that the problem is over")
+          .atMost(FaultTestCluster.TIMEOUT)
+          .until(() -> cluster.health("storage"), now -> now.status() == Health.State.UP);
       new ClusterInvariants(cluster).check(List.of(run));
       home.succeed("audit");
     }

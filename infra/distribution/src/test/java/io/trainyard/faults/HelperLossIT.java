@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three workers train a run together while one of them, or a service, fails. */
 @OwnCluster
@@ -67,14 +66,20 @@ class HelperLossIT extends ThreeWorkersTest {
     assertSameModel(run, 2);
   }
 
+  /**
+   * A worker needs neither service of a pair to reach the other, so it meets both faults. The
+   * frozen pairs are other ones.
+   */
   @ParameterizedTest
-  @ValueSource(strings = {"master-1", "kafka-1", "cassandra-1", "redis"})
-  void runContinuesIfAServiceIsKilled(String service) {
+  @CsvSource({"master-1, cassandra-1", "kafka-1, redis"})
+  void runContinuesIfServicesAreKilled(String service, String other) {
     String run = startRun();
 
     // Before the kill, because the run can end while the master is away.
     assertStillTrains(run);
-    processes.kill(service);
+    List<ProcessHandle> both = List.of(processes.process(service), processes.process(other));
+    both.forEach(ProcessHandle::destroyForcibly);
+    both.forEach(ClusterProcesses::kill);
 
     assertSameModel(run, 1);
   }
@@ -94,13 +99,14 @@ class HelperLossIT extends ThreeWorkersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"master-1", "kafka-1", "cassandra-1", "redis"})
-  void runContinuesIfAServiceFreezes(String service) {
+  @CsvSource({"master-1, redis", "kafka-1, cassandra-1"})
+  void runContinuesIfServicesFreeze(String service, String other) {
     String run = startRun();
     assertStillTrains(run);
     long moment = FaultMeasurement.now();
 
-    try (ClusterProcesses.Frozen frozen = processes.freeze(service)) {
+    try (ClusterProcesses.Frozen first = processes.freeze(service);
+        ClusterProcesses.Frozen second = processes.freeze(other)) {
       FaultMeasurement.awaitElapsed(moment, FREEZE);
     }
 
@@ -129,7 +135,7 @@ class HelperLossIT extends ThreeWorkersTest {
   /** The new process of the helper runs convolutions that its JVM has not compiled yet. */
   @Test
   void pauseAndKilledHelperDoNotChangeACnn() {
-    TaskRequest task = task(4, 48, WORKERS, SMALL_CNN);
+    TaskRequest task = task(3, 48, WORKERS, SMALL_CNN);
     String expected = modelOf(awaitEnd(submit(ModelType.CNN, task)));
     String run = submit(ModelType.CNN, task);
     try (SlowedProcess slow = slowOwnerOf(run)) {

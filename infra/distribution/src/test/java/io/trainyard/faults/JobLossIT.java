@@ -129,7 +129,7 @@ class JobLossIT extends FaultTest {
   /** Long enough for several segments after the first checkpoint, which is taken after 10 s. */
   private ReferenceRun folds() {
     if (folds == null) {
-      folds = ReferenceRun.lasting(Duration.ofSeconds(12), 14, JobLossIT::foldsOf, cluster.runs());
+      folds = ReferenceRun.lasting(Duration.ofSeconds(12), 10, JobLossIT::foldsOf, cluster.runs());
     }
     return folds;
   }

@@ -21,7 +21,7 @@ final class ResourceUsage {
 
   private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
 
-  private final Map<String, Usage> nodes;
+  private final Map<String, Usage> nodes = new TreeMap<>();
 
   /**
    * The usage of one node.
@@ -35,17 +35,11 @@ final class ResourceUsage {
     }
   }
 
-  private ResourceUsage(Map<String, Usage> nodes) {
-    this.nodes = nodes;
-  }
-
   /** Measures all nodes after a garbage collection. */
   static ResourceUsage of(FaultTestCluster cluster) {
-    Map<String, Usage> nodes = new TreeMap<>();
-    List<String> names = new ArrayList<>(cluster.processes().namesStartingWith("master-"));
-    names.addAll(cluster.processes().namesStartingWith("worker-"));
-    names.forEach(node -> nodes.put(node, usage(cluster, node)));
-    return new ResourceUsage(nodes);
+    ResourceUsage usage = new ResourceUsage();
+    usage.update(cluster);
+    return usage;
   }
 
   private static Usage usage(FaultTestCluster cluster, String node) {
@@ -65,6 +59,22 @@ final class ResourceUsage {
         .filter(line -> line.startsWith(prefix))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
+  }
+
+  /** Measures again. A node that has ended keeps its last figures, so its end hides no leak. */
+  void update(FaultTestCluster cluster) {
+    List<String> names = new ArrayList<>(cluster.processes().namesStartingWith("worker-"));
+    names.addAll(cluster.processes().namesStartingWith("master-"));
+    for (String node : names) {
+      try {
+        nodes.put(node, usage(cluster, node));
+      } catch (RuntimeException | AssertionError e) {
+        // The worker of the embedded mode ends a minute after its last run, perhaps just now.
+        if (!cluster.isEmbedded() || !cluster.processes().isBeingRemoved(node)) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** I8: no node uses more than its base line and the margin. */

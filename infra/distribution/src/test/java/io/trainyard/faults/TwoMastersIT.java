@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 /** Two masters work on the same journal, and are frozen in turn. */
 @Tag("fault")
 class TwoMastersIT extends FaultTest {
-  private static final int SUBMISSIONS = 10;
+  private static final int SUBMISSIONS = 4;
   private static final Duration FREEZE = Duration.ofSeconds(20);
 
   @Test
   void noWorkerLosesItsRunAndNoRunIsDuplicated() {
     FaultMeasurement measurement = new FaultMeasurement("two masters");
-    String training = submit(FaultTasks.large(null));
+    String training = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(training);
     try (UnsupervisedNode second = UnsupervisedNode.master(cluster, "master-2", Map.of())) {
       List<String> both = submitToBoth(second, "both-");

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same library, so one waits while the other downloads it.
  */
 @Tag("long")
+@Order(1) // It only waits, which costs nothing while other suites still run.
 class SlowDownloadIT {
   private static final Path ROOT = RepositoryTest.root();
 

@@ -46,7 +46,7 @@ class LoopIT {
         add(window);
         window.click("#train-again");
 
-        window.awaitTexts(List.of("toys-mlp-2", "items that both were tested on", "flatters"));
+        window.awaitTexts(List.of("toys-mlp-2", "on new items"));
       } finally {
         System.clearProperty(LIB);
       }
