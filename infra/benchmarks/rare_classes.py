@@ -4,17 +4,14 @@ All get the same 70 % of tables with a rare class. Scores are the balanced accur
 """
 
 import argparse
-import tempfile
-from pathlib import Path
 
 import pandas
 from sklearn.metrics import balanced_accuracy_score
 
 import public_tables
 import table_peers
-from program import trainyard
 from public_tables import Split, Table
-from tables import read_answers
+from tables import train_and_predict
 
 SPLITS = 2
 # The unseen tables were picked by the shares of their classes alone, and may choose no default.
@@ -36,14 +33,7 @@ GROUPS = {
 
 
 def ours(split: Split) -> pandas.Series:
-    with tempfile.TemporaryDirectory() as folder:
-        given, new, output = (Path(folder, f"{n}.csv") for n in (split.table.name, "new", "out"))
-        split.rows[: split.given].to_csv(given, index=False)
-        split.rows.iloc[split.given :, :-1].to_csv(new, index=False)
-        label = split.table.label
-        trainyard("train", given, "--label", label, "--class-weights", "balanced", "--yes")
-        trainyard("predict", "last", new, "-o", output)
-        return read_answers(output).prediction
+    return train_and_predict(split, "--class-weights", "balanced").prediction
 
 
 def peers(split: Split) -> dict[str, float]:

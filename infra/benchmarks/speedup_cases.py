@@ -1,5 +1,6 @@
-"""The commands that speedup.py times. All but `short` take about a minute on one core."""
+"""The commands that speedup.py times. Most take about a minute on one core."""
 
+import os
 import uuid
 from pathlib import Path
 
@@ -15,6 +16,7 @@ CASES = {
     "short": "train mlp --epochs 2",
     "fashion": "train cnn --dataset fashion --epochs 2",
     "photos": "train mlp --encoder dinov2-small",
+    "texts": "train --dataset texts --encoder minilm --fine-tune",
     "table": "train mlp --dataset table --folds 5 --trees=true --epochs 3",
     "search": "search mlp --set learning-rate=0.0003..0.003 --runs 8 --epochs 2 --method random",
 }
@@ -27,6 +29,8 @@ def store_data(host: Computer, case: str) -> None:
         host.trainyard("dataset", "add", FASHION, "--name", "fashion")
     elif case == "table":
         host.trainyard("dataset", "add", _table(host.folder), "--name", "table", "--label", "y")
+    elif case == "texts":
+        host.trainyard("dataset", "add", os.environ["TEXTS"], "--name", "texts", "--label", "label")
 
 
 def command(host: Computer, case: str, photos: int = 1000) -> list[str]:

@@ -70,6 +70,17 @@ def autogluon_score(split: Split, command: list[str | Path], output: Path) -> fl
     return score(split.truth, read_answers(output).prediction)
 
 
+def train_and_predict(split: Split, *options: str) -> pandas.DataFrame:
+    """Trains on the given rows, and returns the answers for the others."""
+    with tempfile.TemporaryDirectory() as folder:
+        given, new, output = (Path(folder, f"{n}.csv") for n in (split.table.name, "new", "out"))
+        split.rows[: split.given].to_csv(given, index=False)
+        split.rows.iloc[split.given :, :-1].to_csv(new, index=False)
+        trainyard("train", given, "--label", split.table.label, *options, "--yes")
+        trainyard("predict", "last", new, "-o", output)
+        return read_answers(output)
+
+
 def read_answers(file: Path) -> pandas.DataFrame:
     return pandas.read_csv(file, encoding="utf-8-sig", usecols=ANSWER_COLUMNS.__contains__)
 

@@ -96,6 +96,7 @@ def test_classes_come_back_as_they_went(cluster, classes):
     assert tuple(answers.prediction) == classes
     assert type(answers.prediction.tolist()[0]) is type(classes[0])
     assert answers.probability.between(0.5, 1).all()
+    assert list(answers[f"probability_{classes[1]}"] > 0.5) == [False, True]
 
 
 def test_recordings_get_one_answer_each(cluster):
@@ -155,3 +156,20 @@ def test_the_export_answers_alike(cluster, tmp_path):
     answer = model.predict(pd.DataFrame({"size": [0.6], "noise": [0.2]})).iloc[0]
     assert label[0] == answer.prediction
     assert probabilities.max() == pytest.approx(answer.probability, abs=1e-3)
+
+
+def test_the_order_of_day_and_month_can_be_given(prices):
+    row = houses(1, seed=5).drop(columns="price")
+    unclear = row.assign(sold="01/12/2022")
+
+    for day_first, meaning in ((True, "2022-12-01"), (False, "2022-01-12")):
+        expected = prices.predict(row.assign(sold=meaning)).prediction
+        assert prices.predict(unclear, day_first=day_first).prediction.equals(expected)
+    assert "01/12/2022 was read as" in prices.predict(unclear).attrs["notes"][0]
+
+
+def test_warns_of_dates_that_a_spreadsheet_has_swapped(prices):
+    rows = houses(6).assign(sold=["2022-04-08", "23/06/2022"] * 3)
+
+    with pytest.warns(trainyard.DataWarning, match="probably means 2022-08-04"):
+        prices.predict(rows)

@@ -18,6 +18,9 @@ class Estimate:
 
     `changed` has the `value`, `low` and `high` on a changed dataset, if they are better than can
     be promised: changes that follow a model's answers flatter them.
+
+    `sums` is set for skewed amounts. Its `answer` is "expected" if predictions can be added up, and
+    the baseline then guesses the mean; or "typical", and they add up to its `share` of the total.
     """
 
     metric: str
@@ -32,6 +35,7 @@ class Estimate:
     precision: float | None = field(default=None, repr=False)
     recall: float | None = field(default=None, repr=False)
     changed: dict[str, float] | None = field(default=None, repr=False, compare=False)
+    sums: dict[str, Any] | None = field(default=None, repr=False, compare=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
         printer.text(str(self))

@@ -70,6 +70,7 @@ class Model:
         *,
         strict: bool = False,
         totals: bool = False,
+        day_first: bool | None = None,
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
@@ -79,9 +80,12 @@ class Model:
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next
         times: from the end of a newer history, or without items from its own. With `totals`, it
         has one row for each series, with the sum over the horizon and its range. Tags are joined by
-        "|", and each has a column such as `probability_red`.
+        "|", and each has a column such as `probability_red`; so has each of two classes.
+
+        `day_first` says whether 03/04/2026 is in April. `attrs["notes"]` of the result has the
+        notes about a table as a whole, such as how its dates were read.
         """
-        return predictions.predict(self._rest, self._route, items, strict, totals)
+        return predictions.predict(self._rest, self._route, items, strict, totals, day_first)
 
     def propose(self, items: rows.Given) -> pd.DataFrame:
         """Proposes labels, the most doubtful first, for `Cluster.change`.
@@ -125,4 +129,5 @@ class Model:
         return Report(self._rest.send("GET", path("runs", self.details()["runId"], "report")).text)
 
     def _assessment(self) -> Json:
-        return self._rest.get(f"{self._route}/assessment", limit=1)
+        assessment = self._rest.get(f"{self._route}/assessment", limit=1)
+        return dict(assessment.get("atThreshold", assessment))

@@ -24,12 +24,18 @@ PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
 def predict(
-    rest: Rest, route: str, new: Given | None, strict: bool, totals: bool = False
+    rest: Rest,
+    route: str,
+    new: Given | None,
+    strict: bool,
+    totals: bool = False,
+    day_first: bool | None = None,
 ) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     other = inputs.get("other", {})
     tags = "tagLabel" in (inputs.get("preparation") or other)
     query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
+    query |= {} if day_first is None else {"dayFirst": day_first}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     items = None if new is None else as_items(new, inputs)
     if other.get("type") == "forecast":
@@ -134,7 +140,8 @@ class _Asker:
     def table(self, file: Path) -> pd.DataFrame:
         answered = self._ask_table(file)
         answers = self._answers(answered)
-        cells = answered.iloc[:, : -len(answers.columns)].to_csv(index=False)
+        added = list(answers.columns).index("notes") + 1
+        cells = answered.iloc[:, :-added].to_csv(index=False)
         return _beside(pd.read_csv(io.StringIO(cells), skip_blank_lines=False), answers)
 
     def files(self, files: list[Path]) -> pd.DataFrame:
@@ -174,7 +181,17 @@ class _Asker:
         elif not is_number:
             typed["prediction"] = as_classes(cells["prediction"], self._classes)
         typed["unfamiliar"] = cells["unfamiliar"].map({"yes": True, "no": False}).astype("boolean")
-        return cells.assign(**typed)
+        if len(self._classes) == 2 and not self._tags:
+            for name in self._classes:
+                chosen, sure = cells["prediction"].isin([name, f"'{name}"]), typed["probability"]
+                typed[f"probability_{name}"] = sure.where(chosen, 1 - sure).round(6)
+        for sentence in self.notes:
+            # No row has this note in its own column.
+            if sentence.startswith("A spreadsheet seems to have swapped"):
+                warnings.warn(sentence, DataWarning, stacklevel=5)
+        answers = cells.assign(**typed)
+        answers.attrs["notes"] = list(self.notes)
+        return answers
 
 
 def as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
@@ -196,6 +213,7 @@ def as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
 def _beside(items: pd.DataFrame, answers: pd.DataFrame) -> pd.DataFrame:
     """Adds the answers; one whose name the items have gets a number, as `notes_2`."""
     together = items.copy(deep=False)
+    together.attrs = {**items.attrs, **answers.attrs}
     for name in answers.columns:
         numbered = (f"{name}_{number}" for number in range(2, len(together.columns) + 3))
         free = next(one for one in (name, *numbered) if one not in together.columns)

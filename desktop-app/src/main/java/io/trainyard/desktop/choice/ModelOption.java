@@ -36,6 +36,6 @@ public record ModelOption(ModelType type, boolean pretrained) {
     return one.defaultOf(type).isPresent()
         && (pretrained
             ? one.group() != HyperparameterDefinition.Group.AUGMENTATION
-            : one != HyperparameterCatalog.ENCODER);
+            : one != HyperparameterCatalog.ENCODER && one != HyperparameterCatalog.FINE_TUNE);
   }
 }

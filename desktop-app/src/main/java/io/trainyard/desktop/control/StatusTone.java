@@ -29,9 +29,11 @@ public enum StatusTone {
     node.getStyleClass().add(style());
   }
 
-  /** A model that is not clearly better than guessing is no success. */
+  /** A model that is not clearly better than guessing, or misses its rare class, is no success. */
   public static StatusTone of(RunView run) {
-    return EstimateTexts.isNearChance(run) ? WARNING : of(run.state());
+    return EstimateTexts.isNearChance(run) || EstimateTexts.missesCases(run)
+        ? WARNING
+        : of(run.state());
   }
 
   public static StatusTone of(RunState state) {

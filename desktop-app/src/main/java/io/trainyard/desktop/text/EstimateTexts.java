@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
@@ -19,12 +20,19 @@ import org.jspecify.annotations.Nullable;
 public record EstimateTexts(Translations texts) {
   /** The estimate of a run; empty unless it has succeeded. */
   public static Optional<Estimate> of(RunView run) {
-    return Optional.ofNullable(run.result()).map(result -> result.withEstimate().estimate());
+    return Optional.ofNullable(run.result())
+        .map(result -> result.withEstimate().estimate())
+        .map(Estimate::current);
   }
 
   /** Whether a run has succeeded with a model that is not clearly better than guessing. */
   public static boolean isNearChance(RunView run) {
     return of(run).filter(estimate -> !estimate.beatsBaseline()).isPresent();
+  }
+
+  /** Whether the model of a run misses most cases of its rare class. */
+  public static boolean missesCases(RunView run) {
+    return of(run).map(Estimate::rare).filter(RareClass::mostlyMissed).isPresent();
   }
 
   /** Whether a model is a forecast, and so contains the history of its series. */
@@ -38,12 +46,12 @@ public record EstimateTexts(Translations texts) {
 
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
-    return verdict().expectation(estimate);
+    return verdict().expectation(estimate.current());
   }
 
   /** "Always guessing gives 20 %." */
   public String baseline(Estimate estimate) {
-    return verdict().baseline(estimate);
+    return verdict().baseline(estimate.current());
   }
 
   /** How good the network and the trees are alone; empty without trees. */
@@ -53,7 +61,7 @@ public record EstimateTexts(Translations texts) {
 
   /** "91 % (86 to 95)", for tables. */
   public String brief(Estimate estimate) {
-    return words("verdict.brief.", estimate);
+    return words("verdict.brief.", estimate) + verdict().inUse(estimate);
   }
 
   /** "91 %" or "12,400", below a heading that names the metric. */
@@ -96,7 +104,7 @@ public record EstimateTexts(Translations texts) {
   public String figure(@Nullable Estimate estimate, @Nullable Score tested) {
     return estimate == null
         ? ScoreTexts.usual(texts).value(tested)
-        : words("verdict.figure.", estimate);
+        : verdict().rareFigure(estimate).orElse(words("verdict.figure.", estimate.current()));
   }
 
   /** An outcome that this version does not know stays in English. */

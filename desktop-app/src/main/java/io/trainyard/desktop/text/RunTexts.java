@@ -3,6 +3,7 @@ package io.trainyard.desktop.text;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
@@ -35,8 +36,14 @@ public record RunTexts(Translations texts) {
   /** The model type and its encoder or trees, such as "MLP · resnet18". */
   public String model(RunView run) {
     return withTrees(
-        model(run.model(), Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null)),
-        run.hasTrees());
+        model(run.model(), encoder(run.hyperparameters(), run.hasAdapters())), run.hasTrees());
+  }
+
+  /** Such as "minilm + LoRA", the name of its adapters; null without an encoder. */
+  public static @Nullable String encoder(Hyperparameters settings, boolean adapters) {
+    return Encoder.of(settings)
+        .map(encoder -> encoder.key() + (adapters ? " + LoRA" : ""))
+        .orElse(null);
   }
 
   /** The type and the key of an encoder, which is null for a model from scratch. */

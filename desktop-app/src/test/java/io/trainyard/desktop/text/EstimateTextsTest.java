@@ -10,6 +10,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.MemberScore;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
 import java.io.IOException;
@@ -67,5 +68,29 @@ class EstimateTextsTest {
                 + " boosted trees (weight 0.30; alone 92 % right) and a random forest (weight 0.20; alone 90 % right).");
     assertThat(german.members(assessment).orElseThrow())
         .contains(") und einem Random Forest (Gewicht 0,20;");
+  }
+
+  @Test
+  void aModelIsDescribedAsItAnswersNow() {
+    Estimate without =
+        Estimate.ofAccuracy(0.96, 0.96, 1000, 1000).withRare(new RareClass("ill", 0.7, 0.1, 0.043));
+    Estimate with =
+        without.withThreshold(
+            Estimate.ofAccuracy(0.8, 0.96, 1000, 1000)
+                .withRare(new RareClass("ill", 0.5, 0.2, null)));
+    EstimateTexts words = new EstimateTexts(new Translations(Language.ENGLISH));
+
+    assertThat(words.figure(without, null)).isEqualTo("misses most cases");
+    assertThat(words.figure(with, null)).isEqualTo("finds 50 % of cases");
+    assertThat(words.expectation(with)).startsWith("Finds about 5 of 10");
+  }
+
+  @Test
+  void oneRareClassAmongManyLeavesTheAccuracyInLists() {
+    Estimate faces =
+        Estimate.ofAccuracy(0.52, 0.25, 400, 400).withRare(new RareClass("disgust", 0, 0, null));
+
+    assertThat(new EstimateTexts(new Translations(Language.ENGLISH)).figure(faces, null))
+        .startsWith("52");
   }
 }

@@ -76,8 +76,7 @@ class LocalClusterCommandsIT {
     assertThat(processOf(kafka)).isPresent();
 
     rejectsUnauthorizedRequests();
-    upEndsServicesThatAKilledSupervisorLeftBehind();
-    assertThat(commandSession.run("down")).isZero();
+    upPrintsEachChangeOfStateUntilTheClusterStops(killTheSupervisorOfAFrozenService());
 
     assertThat(processesOf(home)).isEmpty();
     try (Stream<Path> left = Files.list(home)) {
@@ -92,30 +91,32 @@ class LocalClusterCommandsIT {
               "supervisor.lock",
               "supervisor.log");
     }
+    upShowsTheLogOfAServiceThatCannotStart();
   }
 
-  @Test
-  void upPrintsEachChangeOfStateUntilTheClusterStops() throws Exception {
+  private void upPrintsEachChangeOfStateUntilTheClusterStops(ProcessHandle leftBehind)
+      throws Exception {
     CommandSession watcher = new CommandSession(home, false, "");
     CompletableFuture<Integer> watching =
         CompletableFuture.supplyAsync(() -> watcher.run("up", "--services-only"));
     await().atMost(START).until(() -> watcher.out().contains("Watching the services."));
+    assertThat(leftBehind.isAlive()).isFalse();
+    assertThat(services()).hasSize(3).allMatch(ProcessHandle::isAlive);
 
     processOf(service("redis")).orElseThrow().destroyForcibly();
     await()
         .atMost(START)
         .until(() -> watcher.out().matches("(?s).*redis RESTARTING.*redis UP\\R.*"));
     assertThat(watching).isNotDone();
-    commandSession.run("down");
+    assertThat(commandSession.run("down")).isZero();
 
     assertThat(watching.get(START.toSeconds(), TimeUnit.SECONDS)).isZero();
     assertThat(watcher.out())
         .contains("kafka-1 STOPPING")
         .endsWith("The local cluster has stopped.\n");
-    upShowsTheLogOfAServiceThatCannotStart();
   }
 
-  private void upEndsServicesThatAKilledSupervisorLeftBehind() throws Exception {
+  private ProcessHandle killTheSupervisorOfAFrozenService() throws Exception {
     List<ProcessHandle> services = services();
     long supervisor =
         json(Files.readString(home.resolve("supervisor.json"))).at("/process/pid").asLong();
@@ -128,11 +129,7 @@ class LocalClusterCommandsIT {
         .atMost(START)
         .until(() -> services.stream().filter(ProcessHandle::isAlive).count() == 1);
     assertThat(frozen.isAlive()).isTrue();
-
-    assertThat(commandSession.run("up", "--services-only", "--detach")).isZero();
-
-    assertThat(frozen.isAlive()).isFalse();
-    assertThat(services()).hasSize(3).allMatch(ProcessHandle::isAlive);
+    return frozen;
   }
 
   @Test

@@ -1,12 +1,10 @@
 package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trainyard.acceptance.Guide.Step;
 import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -49,7 +47,7 @@ class GuidesIT {
   @ParameterizedTest
   @EnumSource
   void thePythonPrintsTheVerdictThatTheGuideShows(Guide guide) throws IOException {
-    String python = python();
+    String python = RealWeights.python("client-python", "worker-node/client-python");
     prepare(guide);
     String program =
         guide.steps().stream()
@@ -106,15 +104,6 @@ class GuidesIT {
         .replace("R²", "R0")
         .replaceAll("\\s+", " ")
         .strip();
-  }
-
-  /** It has the libraries of the client. */
-  private static String python() {
-    Path python = RealWeights.CACHE.resolve("client-python/bin/python");
-    assumeTrue(
-        Files.isExecutable(python) || System.getenv(RealWeights.REQUIRED) != null,
-        "The test needs " + python + ", which worker-node/client-python/check installs.");
-    return python.toString();
   }
 
   private String run(String... command) {

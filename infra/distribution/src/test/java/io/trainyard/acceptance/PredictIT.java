@@ -53,7 +53,8 @@ class PredictIT {
     List<String> lines = Files.readAllLines(answers);
     assertThat(lines).hasSize(301);
     assertThat(lines.get(0))
-        .isEqualTo("name,colour,weight,fruit,prediction,probability,unfamiliar,notes");
+        .isEqualTo(
+            "name,colour,weight,fruit,prediction,probability,unfamiliar,notes,probability_apple,probability_lemon");
     assertThat(lines.get(2)).startsWith("n1,red,151.5,apple,apple,");
     assertThat(shown.out()).containsPattern("1 +61,5 +yellow +lemon").containsPattern("red +apple");
     assertThat(asked.at("/classes/0/label").asText()).isEqualTo("apple");

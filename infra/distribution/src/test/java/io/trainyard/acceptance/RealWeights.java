@@ -71,4 +71,13 @@ public final class RealWeights {
         fetch(cluster, encoder),
         "The test needs the weights of " + encoder.key() + ", which cannot be fetched.");
   }
+
+  /** The Python of an environment that the script `check` in a folder installs. */
+  static String python(String environment, String folder) {
+    Path python = CACHE.resolve(environment + "/bin/python");
+    assumeTrue(
+        Files.isExecutable(python) || System.getenv(REQUIRED) != null,
+        "The test needs " + python + ", which " + folder + "/check installs.");
+    return python.toString();
+  }
 }

@@ -90,6 +90,12 @@ record RecordedAnswer(
                       field.getValue(),
                       now.path(field.getKey()),
                       differences));
+    } else if (at.endsWith("/verdict") && then.asText().startsWith("With a threshold")) {
+      // It now begins with how the model answers without one. The figures are compared in the
+      // estimate.
+      if (!now.asText().endsWith(then.asText().split(" Without it", -1)[0])) {
+        differences.add(at + " was " + then + " and is " + now);
+      }
     } else if (at.endsWith("/notes") && then.isArray() && now.size() > then.size()) {
       List<JsonNode> notes = now.valueStream().toList();
       then.valueStream()

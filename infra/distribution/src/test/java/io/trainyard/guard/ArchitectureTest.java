@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.ObjectInputStream;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,10 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(NETWORK);
+
+  @ArchTest
+  static final ArchRule thePackagesOfTheEngineFormNoCircle =
+      SlicesRuleDefinition.slices().matching("io.trainyard.engine.(*)..").should().beFreeOfCycles();
 
   /** The control center reads its charts from Kafka itself. */
   @ArchTest

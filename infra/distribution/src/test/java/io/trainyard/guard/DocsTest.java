@@ -94,7 +94,11 @@ class DocsTest {
   @Test
   void theGuidesHaveTheSameHeadingsAndSteps() {
     for (Guide guide : Guide.values()) {
-      assertThat(guide.find("(?m)^##+ (.+)"))
+      boolean tunes = guide == Guide.TEXTS || guide == Guide.PICTURES;
+      assertThat(
+              guide
+                  .find("(?m)^##+ (.+)")
+                  .filter(heading -> !(tunes && heading.equals("Fine-tune"))))
           .as(guide.name())
           .containsExactly(
               "Lay out the data", "Train", "Read the result", "Predict", "Export", "Read on");

@@ -24,7 +24,6 @@ import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
-import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
@@ -33,10 +32,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipInputStream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
@@ -49,35 +48,59 @@ public final class ModelsClient {
   /** How many pictures one request can have. */
   public static final int MAX_PICTURES = 1000;
 
+  private static final String PROBABILITIES = "probabilities";
+
   private final Calls calls;
-  private final boolean strict;
-  private final boolean remarks;
-  private final boolean totals;
+
+  /** Query parameters of predictions. */
+  private final Map<String, Boolean> options;
 
   ModelsClient(Calls calls) {
-    this(calls, false, false, false);
+    this(calls, Map.of());
   }
 
-  private ModelsClient(Calls calls, boolean strict, boolean remarks, boolean totals) {
+  private ModelsClient(Calls calls, Map<String, Boolean> options) {
     this.calls = calls;
-    this.strict = strict;
-    this.remarks = remarks;
-    this.totals = totals;
+    this.options = options;
   }
 
-  /** A client whose predictions refuse each row with a cell that is missing or cannot be read. */
+  private ModelsClient with(String option, @Nullable Boolean value) {
+    Map<String, Boolean> all = new HashMap<>(options);
+    all.compute(option, (name, before) -> value);
+    return new ModelsClient(calls, all);
+  }
+
+  /**
+   * A client whose predictions refuse each row with a cell that is missing, cannot be read or has
+   * another unit.
+   */
   public ModelsClient strict() {
-    return new ModelsClient(calls, true, remarks, totals);
+    return with("strict", true);
   }
 
-  /** A client whose CSV files of predictions end with the columns unfamiliar and notes. */
+  /** A client that says whether 03/04/2026 is the third of April, where the rows leave it open. */
+  public ModelsClient dayFirst(boolean dayFirst) {
+    return with("dayFirst", dayFirst);
+  }
+
+  /**
+   * A client whose CSV files of predictions have the columns unfamiliar and notes after the answer.
+   */
   public ModelsClient withRemarks() {
-    return new ModelsClient(calls, strict, true, totals);
+    return with("remarks", true);
+  }
+
+  /**
+   * A client whose CSV files of two classes end with the probability of each, unless the master is
+   * older than 0.5.0.
+   */
+  public ModelsClient withProbabilities() {
+    return with(PROBABILITIES, true);
   }
 
   /** A client to which a forecast answers with the total of each series, in place of its steps. */
   public ModelsClient totals() {
-    return new ModelsClient(calls, strict, remarks, true);
+    return with("totals", true);
   }
 
   /** All models. */
@@ -252,6 +275,18 @@ public final class ModelsClient {
    */
   public PredictionList predictTable(
       String model, Path table, Path target, TransferProgress progress) {
+    try {
+      return saveTable(model, table, target, progress);
+    } catch (TrainyardException e) {
+      if (!PROBABILITIES.equals(e.problem().field())) {
+        throw e;
+      }
+      return with(PROBABILITIES, null).saveTable(model, table, target, progress);
+    }
+  }
+
+  private PredictionList saveTable(
+      String model, Path table, Path target, TransferProgress progress) {
     Call call = tablePredictions(model, table, progress).header("Accept", "text/csv");
     HttpHeaders headers =
         new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
@@ -277,12 +312,15 @@ public final class ModelsClient {
 
   private Call predictions(String model) {
     Call call = Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
-    Call asked = totals ? call.query("totals", "true") : call;
-    return withStrictness(remarks ? asked.query("remarks", "true") : asked);
+    return withOptions(call, "totals", "remarks", PROBABILITIES, "strict", "dayFirst");
   }
 
-  private Call withStrictness(Call call) {
-    return strict ? call.query("strict", "true") : call;
+  private Call withOptions(Call call, String... names) {
+    Call asked = call;
+    for (String name : names) {
+      asked = asked.query(name, options.get(name));
+    }
+    return asked;
   }
 
   private static void addFile(Multipart form, String part, Path file) {
@@ -295,7 +333,9 @@ public final class ModelsClient {
   }
 
   private Prediction sendPrediction(Call call) {
-    return calls.json(withStrictness(call).within(PREDICTION).asRepeatable(), Prediction.class);
+    return calls.json(
+        withOptions(call, "strict", "dayFirst").within(PREDICTION).asRepeatable(),
+        Prediction.class);
   }
 
   /**
@@ -303,8 +343,7 @@ public final class ModelsClient {
    * replaced only if the download is complete and valid.
    */
   public void download(String modelId, Path target, TransferProgress progress) {
-    Call call = Call.of(Route.MODEL_CONTENT, modelId);
-    new FileDownload(calls, call, (file, hash) -> check(modelId, hash), progress).saveTo(target);
+    new ModelDownload(calls, PREDICTION).stored(modelId, target, progress);
   }
 
   /**
@@ -313,49 +352,7 @@ public final class ModelsClient {
    * by the checksums of its zip entries.
    */
   public void downloadWithEncoder(String modelId, Path target, TransferProgress progress) {
-    // The master may first have to copy the weights from Cassandra.
-    Call call =
-        Call.of(Route.MODEL_CONTENT, modelId)
-            .query("withEncoder", "true")
-            .query("withoutItems", "true")
-            .within(PREDICTION);
-    FileDownload.Check check =
-        (file, hash) -> {
-          if (hash.equals(modelId) || !isCopy(file, modelId)) {
-            check(modelId, hash);
-          }
-        };
-    try {
-      new FileDownload(calls, call, check, progress).saveTo(target);
-    } catch (TrainyardException e) {
-      if (!"withoutItems".equals(e.problem().field())) {
-        throw e;
-      }
-      throw new TrainyardException(
-          e.code(),
-          "The master has an older version, whose model files contain an item of the dataset. Upgrade and restart it, or take such a file with `trainyard model download --stored`.",
-          e);
-    }
-  }
-
-  /** Throws if the zip is damaged: only the stream checks entries, only ZipFile finds the end. */
-  private static boolean isCopy(Path file, String modelId) throws IOException {
-    try (ZipFile directory = new ZipFile(file.toFile());
-        ZipInputStream entries =
-            new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      while (entries.getNextEntry() != null) {
-        entries.closeEntry();
-      }
-      return directory.getEntry("encoder.onnx") != null || modelId.equals(directory.getComment());
-    }
-  }
-
-  private static void check(String modelId, String hash) {
-    if (!hash.equals(modelId)) {
-      throw new TrainyardException(
-          ErrorCode.INTERNAL,
-          "The downloaded bytes are not those of model " + modelId + "; please try again.");
-    }
+    new ModelDownload(calls, PREDICTION).withEncoder(modelId, target, progress);
   }
 
   public void remove(String modelId) {

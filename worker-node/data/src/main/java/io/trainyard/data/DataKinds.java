@@ -9,7 +9,8 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
@@ -91,13 +92,13 @@ public final class DataKinds {
 
   /** The oldest format in which exports can hold a dataset, and workers can read it. */
   public static int formatOf(DatasetManifest manifest) {
+    LabelType label = LabelType.of(manifest);
     boolean plain =
         manifest.labelFloats() == null
             && manifest.version() == null
-            && TagLabel.of(manifest.preparation()) == null
+            && !(label instanceof TagSet)
             && manifest.testDrawn() == null;
-    TagLabel tags = TagLabel.of(manifest.preparation());
-    boolean vectors = tags != null && tags.separator().isEmpty();
+    boolean vectors = label instanceof TagSet tags && tags.source().separator().isEmpty();
     return Math.max(plain ? 2 : vectors ? 4 : 3, of(manifest).format());
   }
 

@@ -86,7 +86,7 @@ final class MasterNode {
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     MasterHistory history = stores.history(archiver);
-    stores.startMaintenance(datasets);
+
     WeightsService encoders = stores.encoders();
     DemandSignal demand =
         new DemandSignal(config.demandFile(), datasets.uploads()::countUses, timer);
@@ -99,7 +99,15 @@ final class MasterNode {
             workers,
             shared.journal()::registry);
     startCore(core, demand, monitor);
-    ModelService models = stores.models();
+    AssessmentService assessments =
+        new AssessmentService(
+            shared.journal()::registry,
+            shared.blobs()::copyTo,
+            datasets::items,
+            id -> datasets.find(id).warnings(),
+            stores::versions);
+    ModelService models = stores.models(assessments);
+    stores.startMaintenance(datasets, models);
     RunSettings settings =
         new RunSettings(resources(new CurrentResources(core.workers(), encoders)));
     RunService runs =
@@ -134,12 +142,7 @@ final class MasterNode {
             datasets.uploads(),
             models,
             stores.predictions(),
-            new AssessmentService(
-                shared.journal()::registry,
-                shared.blobs()::copyTo,
-                datasets::items,
-                id -> datasets.find(id).warnings(),
-                stores::versions),
+            assessments,
             encoders,
             workers,
             stores.auditor(runs),

@@ -24,6 +24,7 @@ import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
 import io.trainyard.node.master.TokenService;
+import io.trainyard.node.master.assessment.AssessmentService;
 import io.trainyard.node.master.predict.LoadedEncoder;
 import io.trainyard.node.master.predict.ModelPreparations;
 import io.trainyard.node.master.predict.PredictionService;
@@ -161,7 +162,7 @@ final class MasterStores {
   }
 
   /** Starts to repair missing replicas, and to delete data that has expired. */
-  void startMaintenance(DatasetsService datasets) {
+  void startMaintenance(DatasetsService datasets, ModelService models) {
     BlobRetention retention = retention();
     nodeResources
         .closeLater("store maintenance", new StoreMaintenance())
@@ -170,8 +171,10 @@ final class MasterStores {
             shared.stores().backup(),
             new BlobGarbageCollector(
                 shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
-            datasets.uploads()::discardExpired,
-            shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes)),
+            List.of(
+                datasets.uploads()::discardExpired,
+                models::measureThresholds,
+                shared.log().retention(config.retention().topicMinutes().map(Duration::ofMinutes))),
             retention.ofDeletedRuns());
   }
 
@@ -267,13 +270,14 @@ final class MasterStores {
         || dataset.id().startsWith(requested);
   }
 
-  ModelService models() {
+  ModelService models(AssessmentService assessments) {
     StoredFiles files = shared.blobs()::copyTo;
     return new ModelService(
         shared.journal(),
         files,
         shared.blobs()::release,
-        new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of, weights()));
+        new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of, weights()),
+        assessments::estimateAt);
   }
 
   MasterHistory history(TelemetryArchiver archiver) {

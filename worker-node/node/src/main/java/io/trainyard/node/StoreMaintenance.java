@@ -11,8 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Maintains the stored data on a single background thread: repairs missing replicas, copies the
- * database, deletes unreferenced blobs, expires unpublished uploads and sets the retention of
- * topics.
+ * database, deletes unreferenced blobs, and does small chores each minute.
  */
 final class StoreMaintenance implements AutoCloseable {
   private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(2);
@@ -25,8 +24,7 @@ final class StoreMaintenance implements AutoCloseable {
 
   private static final Duration COLLECTION_INTERVAL = Duration.ofHours(1);
   private static final Duration DROPPED_CHECKPOINTS_INTERVAL = Duration.ofMinutes(1);
-  private static final Duration TOPIC_RETENTION_INTERVAL = Duration.ofMinutes(1);
-  private static final Duration UPLOAD_EXPIRY_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration CHORES_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final ScheduledExecutorService thread =
@@ -40,8 +38,7 @@ final class StoreMaintenance implements AutoCloseable {
       Runnable replicaRepair,
       Runnable backup,
       BlobGarbageCollector collector,
-      Runnable expireUploads,
-      Runnable topicRetention,
+      List<Runnable> chores,
       Duration deletedRunRetention) {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
@@ -54,8 +51,7 @@ final class StoreMaintenance implements AutoCloseable {
     repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
     repeat(EARLY_DELAY, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
     repeat(EARLY_DELAY, REPAIR_INTERVAL, backup);
-    repeat(EARLY_DELAY, TOPIC_RETENTION_INTERVAL, topicRetention);
-    repeat(EARLY_DELAY, UPLOAD_EXPIRY_INTERVAL, expireUploads);
+    chores.forEach(chore -> repeat(EARLY_DELAY, CHORES_INTERVAL, chore));
   }
 
   private void repeat(Duration first, Duration pause, Runnable task) {

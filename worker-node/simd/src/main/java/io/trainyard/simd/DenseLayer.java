@@ -41,6 +41,10 @@ final class DenseLayer implements Layer {
     this.biases = new float[Matrix.roundUp(units, LANES)];
   }
 
+  SparseInput sparseInput() {
+    return sparseInput;
+  }
+
   @Override
   public int outputs() {
     return units;

@@ -4,7 +4,7 @@ import java.nio.FloatBuffer;
 
 /**
  * Where the parameters of a layer are among those of its network. Layers read them for each pass,
- * so anybody may change them between two passes.
+ * so anybody may change them after {@link SimdNetwork#restoreOrder}.
  */
 public record LayerParameters(FloatBuffer network, int first) {
   /** The first layer needs no error of its input. */

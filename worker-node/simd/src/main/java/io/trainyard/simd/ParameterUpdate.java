@@ -2,17 +2,20 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.LANES;
 
-import io.trainyard.simd.OptimizerStep.Adam;
-import io.trainyard.simd.OptimizerStep.Group;
-import io.trainyard.simd.UpdateFormula.Numbers;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.OptimizerStep.Adam;
+import io.trainyard.simd.optimizer.OptimizerStep.Group;
+import io.trainyard.simd.optimizer.UpdateFormula;
+import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
 import java.nio.FloatBuffer;
+import java.util.List;
 
 /**
  * Applies one step of the optimizer to each piece of the gradient that it receives. Numbers in the
  * heap change in place. Vectors cannot reach others, so those are copied, which takes as long
  * again.
  */
-final class ParameterUpdate implements GradientReceiver {
+public final class ParameterUpdate implements GradientReceiver {
   private static final int BLOCK = Workspace.UPDATE_BLOCK;
 
   private final FloatBuffer parameters;
@@ -23,7 +26,7 @@ final class ParameterUpdate implements GradientReceiver {
   private final UpdateFormula[] ofWeights;
   private final UpdateFormula[] ofBiases;
 
-  ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
+  public ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
     this.parameters = parameters;
     this.state = state;
     this.inHeap = isWholeArray(parameters) && isWholeArray(state);
@@ -31,6 +34,22 @@ final class ParameterUpdate implements GradientReceiver {
     this.groups = step.groups().toArray(Group[]::new);
     this.ofWeights = formulas(step, items, true);
     this.ofBiases = formulas(step, items, false);
+  }
+
+  /** The start of the values, or of one moment, of consecutive parameters. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Place(float[] numbers, int first) {}
+
+  /** A group never divides the weights of a layer. Empty if the numbers are not in the heap. */
+  List<Place> placesOfFirstGroup() {
+    if (!inHeap) {
+      return List.of();
+    }
+    Place values = new Place(parameters.array(), 0);
+    Place means = new Place(state.array(), 0);
+    return hasSquares
+        ? List.of(values, means, new Place(state.array(), groups[0].end()))
+        : List.of(values, means);
   }
 
   private static boolean isWholeArray(FloatBuffer numbers) {

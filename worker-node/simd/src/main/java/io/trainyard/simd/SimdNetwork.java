@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
+import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.List;
 
@@ -91,7 +92,8 @@ public final class SimdNetwork {
   }
 
   /**
-   * Changes the parameters by one step.
+   * Changes the parameters by one step. They and the memory may be in another order until {@link
+   * #restoreOrder}.
    *
    * @param seed of the dropout
    */
@@ -102,12 +104,27 @@ public final class SimdNetwork {
       OutputError error,
       OptimizerStep step,
       LearningMemory memory) {
-    GradientReceiver update = new ParameterUpdate(parameters, memory.state(), step, items);
+    ParameterUpdate update = new ParameterUpdate(parameters, memory.state(), step, items);
+    // The gradients of several slices would need the same order.
+    allowReordering(items <= sliceItems ? update.placesOfFirstGroup() : List.of());
     GradientSum sum = new GradientSum(memory.gradient());
     for (int first = 0; first < items; first += sliceItems) {
       Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed, splitter);
       GradientReceiver gradient = sum.ofSlice(first == 0, first + sliceItems >= items, update);
       splitter.asOnePiece(() -> learnSlice(features, pass, error, gradient));
+    }
+  }
+
+  /**
+   * Must follow {@link #learn} before anybody else reads or changes the parameters or the memory.
+   */
+  public void restoreOrder() {
+    allowReordering(List.of());
+  }
+
+  private void allowReordering(List<ParameterUpdate.Place> places) {
+    if (layers.get(0) instanceof DenseLayer first) {
+      first.sparseInput().allowReordering(places);
     }
   }
 

@@ -5,10 +5,12 @@ import static io.trainyard.simd.SparsePanel.WIDTH;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.Layer.Pass;
+import java.util.List;
 
 /**
  * The sums and the gradient of a {@link DenseLayer} whose input is mostly zero, as in drawings,
- * counted words and one-hot categories. Both need the weights by input, so they are transposed.
+ * counted words and one-hot categories. Both need the weights by input, so they are transposed in
+ * each pass, unless a {@link WeightOrder} keeps them so.
  */
 final class SparseInput {
   /** The lists of a wider input would take too much heap. */
@@ -20,16 +22,32 @@ final class SparseInput {
   /** Transposing a weight takes as long as this many multiplications in a tile. */
   private static final double COST_OF_WEIGHT = 2 * LANES;
 
+  /**
+   * Above the density for reordering, because changing the order with every batch would be slow.
+   */
+  private static final double DENSITY_TO_REORDER_BACK = 0.5;
+
   private final LayerParameters parameters;
   private final int inputs;
   private final int units;
   private final SparseRows byItem = new SparseRows();
   private final SparseRows byInput = new SparseRows();
+  private final WeightOrder order;
+  private List<ParameterUpdate.Place> reorderable = List.of();
 
   SparseInput(LayerParameters parameters, int inputs, int units) {
     this.parameters = parameters;
     this.inputs = inputs;
     this.units = units;
+    this.order = new WeightOrder(inputs, units);
+  }
+
+  /** Lets the next passes reorder these numbers. With none, it restores the order. */
+  void allowReordering(List<ParameterUpdate.Place> places) {
+    reorderable = parameters.ofFirstLayer() && units % WIDTH == 0 ? places : List.of();
+    if (reorderable.isEmpty()) {
+      order.makeByUnit();
+    }
   }
 
   long heapNumbers(int items) {
@@ -42,13 +60,21 @@ final class SparseInput {
 
   /** Takes the input of a pass, unless skipping its zeros would not pay. */
   boolean take(Matrix input, Pass pass) {
-    double mostDensity = (1 - COST_OF_WEIGHT / pass.items()) / COST_OF_PRODUCT;
+    double mostDensity = mostDensity(pass.items());
     boolean pays =
         fits() && mostDensity > 0 && SparseRows.density(input, pass.items(), inputs) < mostDensity;
     if (pays) {
       byItem.take(input, pass.items(), inputs, pass.splitter());
+      order.makeByInput(reorderable);
+    } else {
+      order.makeByUnit();
     }
     return pays;
+  }
+
+  private double mostDensity(int items) {
+    double transposing = reorderable.isEmpty() ? COST_OF_WEIGHT / items : 0;
+    return order.isByInput() ? DENSITY_TO_REORDER_BACK : (1 - transposing) / COST_OF_PRODUCT;
   }
 
   /** Computes the output, which is at least the lowest value. It needs room for whole panels. */
@@ -56,11 +82,22 @@ final class SparseInput {
     forEachPanel(
         pass,
         (first, end) -> {
-          computeSums(first, end - first, output, pass.items());
+          if (order.isByInput()) {
+            computeSumsInPlace(first, output, pass.items());
+          } else {
+            computeSums(first, end - first, output, pass.items());
+          }
           for (int item = 0; item < pass.items(); item++) {
             Elementwise.addBiases(output.row(item), biases, first, end, lowest);
           }
         });
+  }
+
+  private void computeSumsInPlace(int unit, Matrix output, int items) {
+    float[] weights = parameters.network().array();
+    for (int from = 0; from < inputs; from += DEPTH) {
+      byItem.multiply(items, from, weights, unit * inputs + from * WIDTH, output.from(0, unit));
+    }
   }
 
   private void computeSums(int unit, int count, Matrix output, int items) {
@@ -72,7 +109,7 @@ final class SparseInput {
     for (int from = 0; from < inputs; from += DEPTH) {
       int depth = Math.min(DEPTH, inputs - from);
       float[] panel = workspace.sparsePanel.packTransposed(weights.from(0, from), count, depth);
-      byItem.multiply(items, from, panel, output.from(0, unit));
+      byItem.multiply(items, from, panel, 0, output.from(0, unit));
     }
   }
 
@@ -82,12 +119,32 @@ final class SparseInput {
     forEachPanel(
         pass,
         (first, end) -> {
+          if (order.isByInput()) {
+            receiver.accept(
+                first * inputs,
+                gradientByInput(first, error, pass.items()),
+                0,
+                WIDTH * inputs,
+                true);
+            return;
+          }
           Matrix gradient = gradientOf(first, end - first, error, pass.items());
           for (int unit = first; unit < end; unit++) {
             int weight = parameters.first() + unit * inputs;
             receiver.accept(weight, gradient.row(unit - first), 0, inputs, true);
           }
         });
+  }
+
+  private float[] gradientByInput(int unit, Matrix error, int items) {
+    Workspace workspace = Workspace.ofThread();
+    float[] sums = workspace.ofPanel(inputs);
+    for (int from = 0; from < items; from += DEPTH) {
+      int depth = Math.min(DEPTH, items - from);
+      byInput.multiply(
+          inputs, from, workspace.sparsePanel.pack(error.from(from, unit), depth, WIDTH), sums);
+    }
+    return sums;
   }
 
   /** Returns a row for each of these units. */
@@ -97,7 +154,7 @@ final class SparseInput {
     for (int from = 0; from < items; from += DEPTH) {
       int depth = Math.min(DEPTH, items - from);
       float[] panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
-      byInput.multiply(inputs, from, panel, sums.whole());
+      byInput.multiply(inputs, from, panel, 0, sums.whole());
     }
     return workspace.unitsByInputs.transpose(sums.whole(), inputs, count);
   }

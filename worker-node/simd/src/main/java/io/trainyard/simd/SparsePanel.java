@@ -55,7 +55,7 @@ final class SparsePanel {
   /**
    * The innermost loop: adds up multiples of a panel's rows.
    *
-   * @param places where each of these rows begins
+   * @param places where each of these rows begins, counted from the origin
    * @param add whether to add to the result instead of replacing it
    */
   static void addRows(
@@ -64,6 +64,7 @@ final class SparsePanel {
       int from,
       int to,
       float[] panel,
+      int origin,
       float[] result,
       int column,
       boolean add) {
@@ -74,7 +75,7 @@ final class SparsePanel {
     FloatVector c = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
     for (int i = from; i < to; i++) {
-      int at = places[i];
+      int at = origin + places[i];
       FloatVector x = FloatVector.broadcast(FLOATS, factors[i]);
       a = x.fma(FloatVector.fromArray(FLOATS, panel, at), a);
       b = x.fma(FloatVector.fromArray(FLOATS, panel, at + LANES), b);

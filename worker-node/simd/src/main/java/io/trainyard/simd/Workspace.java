@@ -1,6 +1,6 @@
 package io.trainyard.simd;
 
-import io.trainyard.simd.UpdateFormula.Numbers;
+import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
 
 /**
  * The working memory of a thread, which all layers share so that it stays in the cache of its core.
@@ -26,7 +26,17 @@ final class Workspace {
   final Numbers updated =
       new Numbers(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
 
+  private float[] ofPanel = {};
+
   private Workspace() {}
+
+  /** Room for this many rows of a {@link SparsePanel}. */
+  float[] ofPanel(int rows) {
+    if (ofPanel.length < rows * SparsePanel.WIDTH) {
+      ofPanel = new float[rows * SparsePanel.WIDTH];
+    }
+    return ofPanel;
+  }
 
   static Workspace ofThread() {
     return OF_THREAD.get();

@@ -3,7 +3,8 @@ package io.trainyard.simd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.trainyard.simd.OptimizerStep.Group;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.OptimizerStep.Group;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -104,7 +105,7 @@ class SimdNetworkTest {
   }
 
   /** Does the last piece first, so that a piece that writes into the next one is noticed. */
-  private record Backwards(int free) implements Threads {
+  record Backwards(int free) implements Threads {
     @Override
     public void forEach(int pieces, IntConsumer piece) {
       IntStream.range(0, pieces).forEach(i -> piece.accept(free == 1 ? i : pieces - 1 - i));

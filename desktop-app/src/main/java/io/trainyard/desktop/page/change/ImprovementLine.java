@@ -2,12 +2,15 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ImprovementSentences;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -19,6 +22,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +35,7 @@ public final class ImprovementLine extends VBox {
 
   private final PageContext context;
   private List<Optional<String>> asked = List.of();
+  private @Nullable Estimate verdict;
 
   public ImprovementLine(PageContext context) {
     this.context = context;
@@ -65,8 +70,15 @@ public final class ImprovementLine extends VBox {
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
   }
 
+  /** The same below the verdict of the run, which it does not repeat. */
+  public void showBeside(RunView run) {
+    verdict = EstimateTexts.of(run).orElse(null);
+    show(run.runId(), Optional.empty());
+  }
+
   private Optional<Node> line(Improvement it) {
-    if (it.caveats().contains(Improvement.NO_EARLIER_MODEL)
+    if (ImprovementSentences.addsNothingTo(verdict, it)
+        || it.caveats().contains(Improvement.NO_EARLIER_MODEL)
         || it.caveats().contains(Improvement.OTHER_DATASET)) {
       return Optional.empty();
     }

@@ -1,12 +1,13 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.NameDialog;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.application.Platform;
@@ -72,7 +73,7 @@ public final class LabelMenu extends MenuButton {
     Translations texts = changes.context().texts();
     LocalFormats formats = texts.formats();
     NumberLabel label =
-        Objects.requireNonNull(changes.versions().get().orElseThrow().shown().numberLabel());
+        ((OneNumber) LabelType.of(changes.versions().get().orElseThrow().shown())).scale();
     String title =
         texts.get(
             "change.number",

@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,8 @@ import java.util.stream.Stream;
 record LabelSet(List<String> stored, boolean tags) {
 
   static LabelSet of(DatasetView dataset) {
-    return new LabelSet(
-        dataset.numberLabel() == null ? dataset.labels() : List.of(), dataset.tagLabel() != null);
+    LabelType label = LabelType.of(dataset);
+    return new LabelSet(label.names(), label instanceof TagSet);
   }
 
   boolean numbers() {

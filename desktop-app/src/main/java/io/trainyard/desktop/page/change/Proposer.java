@@ -6,12 +6,12 @@ import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.desktop.kind.FileBatches;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.task.TaskProgressReporter;
@@ -32,7 +32,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Asks a model about files without labels. Its calls block. */
 record Proposer(ModelsClient models, String runId, DatasetView dataset, Translations texts) {
@@ -115,7 +114,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
                 .isPresent();
     int count = (int) rows.stream().filter(labelled).count();
     // Beside rows with tags, an empty cell means an item without tags.
-    if (count == rows.size() || (count > 0 && dataset.tagLabel() != null)) {
+    if (count == rows.size() || (count > 0 && LabelType.of(dataset) instanceof TagSet)) {
       return new Content(rows.size(), List.of());
     }
     List<ItemPrediction> answers =
@@ -156,9 +155,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
   }
 
   private Map<String, String> cells(List<String> columns, List<String> row) {
-    Stream<String> tags = dataset.tagLabel() == null ? Stream.empty() : dataset.labels().stream();
-    List<String> ofAnswer =
-        dataset.numberLabel() == null ? PredictedTags.columns(tags) : PredictedNumber.COLUMNS;
+    List<String> ofAnswer = LabelType.of(dataset).answerColumns(1);
     Map<String, String> cells = new LinkedHashMap<>();
     for (int at = 0; at < columns.size() - ofAnswer.size(); at++) {
       cells.put(Csv.withoutApostrophe(columns.get(at)), Csv.withoutApostrophe(row.get(at)));

@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.ConfirmationDialogs;
@@ -13,7 +15,6 @@ import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import java.util.Optional;
 import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -70,9 +71,10 @@ final class DatasetDetailsCard extends VBox {
   }
 
   private void showStored(DatasetEntry.Stored dataset) {
-    Optional.ofNullable(dataset.view().numberLabel())
-        .filter(number -> !KindViews.of(dataset.view().kind()).forecasts())
-        .ifPresent(number -> add(List.of(datasetTexts.range(number))));
+    if (LabelType.of(dataset.view()) instanceof OneNumber number
+        && !KindViews.of(dataset.view().kind()).forecasts()) {
+      add(List.of(datasetTexts.range(number.scale())));
+    }
     add(datasetTexts.storedNotes(dataset.view()));
     DatasetView view = dataset.view();
     buttons.getChildren().add(LabelFactory.spacer());

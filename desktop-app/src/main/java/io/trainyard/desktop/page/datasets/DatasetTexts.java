@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
@@ -27,8 +28,7 @@ public record DatasetTexts(Translations texts) {
           view.itemShape(),
           view.learnedColumns(),
           view.textColumns().size(),
-          view.numberLabel() == null ? view.classes() : null,
-          view.tagLabel() != null);
+          LabelType.of(view));
     }
     if (entry instanceof DatasetEntry.Staged) {
       return texts.get("datasets.waits");
@@ -50,8 +50,7 @@ public record DatasetTexts(Translations texts) {
         preview.itemShape(),
         preview.learnedColumns(),
         textColumns,
-        preview.numberLabel() == null ? preview.balance().size() : null,
-        preview.tagLabel() != null);
+        LabelType.of(preview));
   }
 
   private String facts(
@@ -60,19 +59,16 @@ public record DatasetTexts(Translations texts) {
       List<Integer> itemShape,
       @Nullable Integer columns,
       int textColumns,
-      @Nullable Integer classes,
-      boolean tags) {
+      LabelType label) {
     if (KindViews.of(kind).forecasts()) {
       return texts.get("datasets.forecastFacts");
     }
     String shape = KindViews.of(kind).describeItem(texts, itemShape, columns, textColumns);
-    return classes == null
-        ? texts.get("datasets.numberFacts", formats().integer(items), shape)
-        : texts.get(
-            tags ? "datasets.tagFacts" : "datasets.facts",
-            formats().integer(items),
-            shape,
-            classes);
+    return texts.get(
+        "datasets.facts." + label.kind().word(),
+        formats().integer(items),
+        shape,
+        label.names().size());
   }
 
   public String range(NumberLabel label) {

@@ -3,7 +3,9 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
@@ -36,8 +38,10 @@ public final class ItemsCards extends VBox {
       List<String> columns,
       List<ItemSample> items,
       String label,
-      List<ClassCount> classes,
-      boolean tags) {
+      List<ClassCount> counts,
+      LabelType type) {
+    boolean tags = type instanceof TagSet;
+    List<ClassCount> classes = type instanceof OneNumber ? List.of() : counts;
     samples.show(columns, items, label, tags ? List.of() : classes);
     balance.show(classes);
     getChildren().retainAll(samplesCard);
@@ -50,15 +54,13 @@ public final class ItemsCards extends VBox {
   }
 
   void show(DatasetEntry.Stored dataset, SampleList list) {
-    boolean number = dataset.view().numberLabel() != null;
-    List<ClassCount> classes = number ? List.of() : new DatasetTexts(texts).classBalance(dataset);
-    TagLabel tags = dataset.view().tagLabel();
-    // A number counts as one class with the name of its column.
+    LabelType type = LabelType.of(dataset.view());
     String label =
-        number
-            ? dataset.view().labels().get(0)
-            : tags != null ? tags.column() : texts.get("datasets.label");
-    show(list.columns(), list.samples(), label, classes, tags != null);
+        type instanceof OneNumber number
+            ? number.column()
+            : type instanceof TagSet tags ? tags.source().column() : texts.get("datasets.label");
+    show(
+        list.columns(), list.samples(), label, new DatasetTexts(texts).classBalance(dataset), type);
   }
 
   void clear() {

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.control.LabelFactory;
@@ -50,7 +51,8 @@ final class AnsweredRowsView extends TableView<List<String>> {
             .orElse(texts.get("result.item.answer"));
     Runnable ownColumns =
         () ->
-            IntStream.range(0, Math.min(answer - model.tags().size(), MAX_OWN_COLUMNS))
+            IntStream.range(
+                    0, Math.min(mark - model.label().answerColumns(1).size(), MAX_OWN_COLUMNS))
                 .forEach(
                     at ->
                         addColumn(
@@ -60,7 +62,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
     if (model.containsHistory()) {
       ownColumns.run();
     }
-    if (model.predictsNumber()) {
+    if (model.label() instanceof OneNumber) {
       addColumn(title, row -> amount(row.get(answer)), "strong");
       addColumn(
           texts.get("models.file.range"), row -> range(row.get(answer + 1), row.get(answer + 2)));
@@ -91,7 +93,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
   }
 
   private static int answerColumn(AnsweredTable table, ModelDetails model) {
-    int width = model.predictsNumber() ? PredictedNumber.COLUMNS.size() : 2;
+    int width = model.label() instanceof OneNumber ? PredictedNumber.COLUMNS.size() : 2;
     return table.columns().size() - AnsweredTable.REMARK_COLUMNS - width;
   }
 
@@ -99,7 +101,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
   Node firstAnswer(AnsweredTable table, ModelDetails model) {
     List<String> row = table.first().get(0);
     int at = answerColumn(table, model);
-    boolean number = model.predictsNumber();
+    boolean number = model.label() instanceof OneNumber;
     String sure =
         number
             ? texts.get("models.number", amount(row.get(at + 1)), amount(row.get(at + 2)))

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -34,7 +35,8 @@ record AnsweredTable(
   static AnsweredTable read(Path csv, List<String> notes) throws IOException {
     try (BufferedReader reader = Files.newBufferedReader(csv)) {
       List<String> columns =
-          plain(Csv.read(reader).orElseThrow(() -> new EOFException(csv.toString())));
+          ClassColumns.before(
+              plain(Csv.read(reader).orElseThrow(() -> new EOFException(csv.toString()))));
       int mark = columns.size() - REMARK_COLUMNS;
       List<List<String>> first = new ArrayList<>();
       long total = 0;
@@ -44,7 +46,7 @@ record AnsweredTable(
         unfamiliar += row.get().get(mark).equals(Remarks.cell(true)) ? 1 : 0;
         unanswered += row.get().get(mark - 1).isEmpty() ? 1 : 0;
         if (total++ < MAX_SHOWN) {
-          first.add(plain(row.get()));
+          first.add(plain(row.get().subList(0, columns.size())));
         }
       }
       return new AnsweredTable(csv, columns, first, total, unfamiliar, unanswered, notes);

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
@@ -92,7 +93,12 @@ record ClassifiedFile(
                   ? List.of(classes.get(0).label(), classes.get(0).shortText())
                   : number.cells());
       cells.add(Remarks.cell(unfamiliar));
+      cells.addAll(classColumns().isEmpty() ? List.of() : ClassColumns.cells(classes));
     }
     return cells;
+  }
+
+  List<String> classColumns() {
+    return tags == null ? ClassColumns.names(classes) : List.of();
   }
 }

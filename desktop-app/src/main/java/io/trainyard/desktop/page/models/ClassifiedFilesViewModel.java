@@ -115,6 +115,10 @@ final class ClassifiedFilesViewModel {
     List<String> columns = new ArrayList<>(List.of("file"));
     columns.addAll(numbers ? PredictedNumber.COLUMNS : PredictedTags.columns(tags));
     columns.add(Remarks.UNFAMILIAR);
+    pictures.stream()
+        .flatMap(picture -> picture.classColumns().stream())
+        .distinct()
+        .forEach(columns::add);
     return pictures.stream()
         .sorted(Comparator.comparing(ClassifiedFile::file))
         .map(picture -> Csv.lineWithoutFormulas(picture.cells(columns.size())))

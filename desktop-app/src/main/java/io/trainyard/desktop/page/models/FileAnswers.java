@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.FileToClassify;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -86,7 +87,7 @@ final class FileAnswers {
           });
     } else if (files instanceof GivenFiles.Items items) {
       pictures.start(model, items.files());
-      picturesCard.show(model, items.thumbnails(), !details.tags().isEmpty());
+      picturesCard.show(model, items.thumbnails(), details.label() instanceof TagSet);
       node.getChildren().setAll(picturesCard);
     } else {
       tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));

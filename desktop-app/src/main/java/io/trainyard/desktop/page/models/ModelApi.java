@@ -60,7 +60,13 @@ class ModelApi {
    * @return notes about the whole file
    */
   List<String> predictFile(String runId, Path file, Path answers, TransferProgress progress) {
-    return client.get().models().withRemarks().predictTable(runId, file, answers, progress).notes();
+    return client
+        .get()
+        .models()
+        .withRemarks()
+        .withProbabilities()
+        .predictTable(runId, file, answers, progress)
+        .notes();
   }
 
   /** The training pictures that are most like an image; empty for a model without an encoder. */
@@ -83,7 +89,7 @@ class ModelApi {
   /** Counts the items of the verdict. */
   private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
     try {
-      return client.get().models().assessment(runId, 0, 0).classes().stream()
+      return client.get().models().assessment(runId, 0, 0).current().classes().stream()
           .map(one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
           .toList();
     } catch (TrainyardException e) {

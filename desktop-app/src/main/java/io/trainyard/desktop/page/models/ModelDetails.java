@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.kind.ModelItems;
@@ -27,15 +27,8 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
     return KindViews.itemsOf(inputs == null ? null : inputs.anyPreparation());
   }
 
-  boolean predictsNumber() {
-    return inputs != null && NumberLabel.of(inputs.anyPreparation()) != null;
-  }
-
-  /** Empty unless the label is tags. */
-  List<String> tags() {
-    return inputs == null || TagLabel.of(inputs.anyPreparation()) == null
-        ? List.of()
-        : inputs.labels();
+  LabelType label() {
+    return inputs == null ? new OneClass(List.of()) : LabelType.of(inputs);
   }
 
   boolean containsHistory() {

@@ -1,9 +1,7 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A model that can predict: a finished one, or the newest checkpoint of an active run.
  *
  * @param name the name of the run, or a name made from model type and id
- * @param encoder the key of its pretrained encoder; null if it has none
+ * @param encoder the name of its pretrained encoder; null if it has none
  * @param modelId the id of the model file; null during training
  * @param score on the test split; null during training
  * @param estimate null during training, and from an older master
@@ -58,10 +56,6 @@ record ModelRow(
     return new RunTexts(texts).withTrees(RunTexts.model(kind, encoder), trees);
   }
 
-  private static @Nullable String encoderOf(Hyperparameters settings) {
-    return Encoder.of(settings).map(Encoder::key).orElse(null);
-  }
-
   /** The model of a run, or its newest checkpoint; empty if it has neither. */
   static Optional<ModelRow> of(RunView run) {
     RunResult result = run.result();
@@ -73,7 +67,7 @@ record ModelRow(
             run.runId(),
             RunTexts.name(run),
             run.model(),
-            encoderOf(run.hyperparameters()),
+            RunTexts.encoder(run.hyperparameters(), run.hasAdapters()),
             run.hasTrees(),
             result.modelId(),
             result.testScore(),
@@ -89,7 +83,7 @@ record ModelRow(
         model.runId(),
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
         model.model(),
-        encoderOf(model.hyperparameters()),
+        RunTexts.encoder(model.hyperparameters(), model.hyperparameters().fineTunes()),
         model.hyperparameters().trees(),
         model.id(),
         model.testScore(),
@@ -106,7 +100,7 @@ record ModelRow(
         run.runId(),
         RunTexts.name(run),
         run.model(),
-        encoderOf(run.hyperparameters()),
+        RunTexts.encoder(run.hyperparameters(), run.hasAdapters()),
         false, // Checkpoints have only the network.
         null,
         null,

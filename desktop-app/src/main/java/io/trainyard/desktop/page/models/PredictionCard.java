@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
@@ -135,7 +136,8 @@ final class PredictionCard extends VBox {
     PredictionState state = prediction.state().get();
     List<ClassAccuracy> classes =
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
-    boolean tags = prediction.details().get().filter(one -> !one.tags().isEmpty()).isPresent();
+    boolean tags =
+        prediction.details().get().filter(one -> one.label() instanceof TagSet).isPresent();
     Estimate estimate = prediction.row().get().estimate();
     verdict.setText(
         tags || (estimate != null && estimate.rare() != null)

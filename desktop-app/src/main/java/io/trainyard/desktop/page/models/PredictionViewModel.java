@@ -4,6 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -117,10 +118,13 @@ final class PredictionViewModel {
   void update(ModelRow now) {
     ModelRow before = row.get();
     row.set(now);
+    // A stored threshold changes the estimate, and the answers with it.
+    boolean reassessed = !Objects.equals(now.estimate(), before.estimate());
     boolean further =
-        now.checkpointIteration() != before.checkpointIteration()
+        reassessed
+            || now.checkpointIteration() != before.checkpointIteration()
             || now.learning() != before.learning();
-    if (before.learning() && !now.learning() && details.get().isPresent()) {
+    if ((before.learning() || reassessed) && !now.learning() && details.get().isPresent()) {
       loadDetails(() -> {});
     }
     if (further) {

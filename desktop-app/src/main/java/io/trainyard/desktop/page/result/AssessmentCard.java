@@ -112,8 +112,12 @@ final class AssessmentCard {
     card.tools().body(message);
   }
 
-  /** Shows an assessment from its first tab on. */
+  /** Shows an assessment from its first tab on, or stays at the threshold that has changed it. */
   void show(RunView run, Assessment assessment) {
+    boolean stays =
+        assessment.curve() != null
+            && button(Tab.THRESHOLD).isVisible()
+            && button(Tab.THRESHOLD).isSelected();
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
     showForecasts(run, assessment);
     Estimate estimate = assessment.estimate();
@@ -132,7 +136,7 @@ final class AssessmentCard {
     members.setText(new EstimateTexts(texts).members(assessment).orElse(""));
     offer(Tab.MEMBERS, !members.getText().isEmpty());
     tabs.keySet().stream()
-        .filter(tab -> button(tab).isVisible())
+        .filter(tab -> button(tab).isVisible() && (!stays || tab == Tab.THRESHOLD))
         .findFirst()
         .ifPresent(this::select);
   }

@@ -40,8 +40,7 @@ final class ClassFiguresView extends BarList {
   void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
     showAgain = () -> show(assessment, samples, ofTags);
-    String plain = assessment.curve() == null ? "" : " " + texts.get("result.classes.noThreshold");
-    begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint") + plain);
+    begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
     add(
         heading(tags ? "tag" : "class"),
         heading("recall"),

@@ -8,7 +8,6 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.ImprovementLine;
 import java.util.Objects;
-import java.util.Optional;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +23,7 @@ public final class ResultView extends VBox {
   private final Runnable addItems;
   private final ResultViewModel viewModel;
   private final ImprovementLine improvement;
+  private final FineTuneButton fineTune;
   private final VerdictCard verdict;
   private final AssessmentCard evidence;
   private @Nullable RunView run;
@@ -38,7 +38,8 @@ public final class ResultView extends VBox {
     this.addItems = addItems;
     this.viewModel = new ResultViewModel(context);
     this.improvement = new ImprovementLine(context);
-    this.verdict = new VerdictCard(context.texts(), improvement, this::apply);
+    this.fineTune = new FineTuneButton(context, this::apply);
+    this.verdict = new VerdictCard(context.texts(), improvement, fineTune.node(), this::apply);
     this.evidence = new AssessmentCard(viewModel, changes);
     evidence.node().setMinHeight(MIN_EVIDENCE_HEIGHT);
     evidence.node().setPrefHeight(MIN_EVIDENCE_HEIGHT);
@@ -46,13 +47,11 @@ public final class ResultView extends VBox {
     getStyleClass().add("run-column");
     getChildren().addAll(verdict, evidence.node());
     viewModel.assessment().addListener((o, before, now) -> now.ifPresent(this::showAssessment));
+    // Two thresholds can have the same assessment.
     viewModel
         .threshold()
         .addListener(
-            (o, before, now) ->
-                verdict.showThreshold(
-                    Optional.of(now.doubleValue())
-                        .filter(one -> one != ResultViewModel.NO_THRESHOLD)));
+            (o, before, now) -> viewModel.assessment().get().ifPresent(this::showThreshold));
     viewModel
         .failure()
         .addListener(
@@ -65,17 +64,24 @@ public final class ResultView extends VBox {
     verdict.show(Objects.requireNonNull(next.result()));
     evidence.showLoading();
     viewModel.show(next);
-    improvement.show(next.runId(), Optional.empty());
+    improvement.showBeside(next);
+    fineTune.show(next);
   }
 
-  private void showAssessment(Assessment assessment) {
+  private void showAssessment(Assessment loaded) {
+    Assessment assessment = loaded.current();
     RunView shown = Objects.requireNonNull(run);
     // The master adds what it knows about the dataset, and drops the advice that was taken.
     if (!assessment.findings().isEmpty() || assessment.curve() != null) {
       verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
     }
     verdict.showWorstSeries(assessment);
+    showThreshold(loaded);
     evidence.show(shown, assessment);
+  }
+
+  private void showThreshold(Assessment assessment) {
+    verdict.showThreshold(assessment, viewModel.threshold().get());
   }
 
   private void apply(Remedy remedy) {

@@ -138,7 +138,7 @@ final class ResultViewModel {
     request(
         "result.threshold.store",
         id -> context.client().models().setThreshold(id, value),
-        model -> threshold.set(Objects.requireNonNullElse(model.threshold(), NO_THRESHOLD)));
+        model -> load());
   }
 
   /** Starts the run that a finding proposes, and opens it. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
@@ -30,6 +31,7 @@ final class VerdictCard extends VBox {
   private final EstimateTexts words;
   private final Consumer<Remedy> apply;
   private final Node improvement;
+  private final Node fineTune;
   private final Label threshold = LabelFactory.optional("note-text");
   private VBox statement = new VBox();
   private boolean forecast;
@@ -37,9 +39,11 @@ final class VerdictCard extends VBox {
   /**
    * Creates the card.
    *
+   * @param fineTune stands beside the finding that advises it, or else beside the verdict
    * @param apply does what a finding proposes
    */
-  VerdictCard(Translations texts, Node improvement, Consumer<Remedy> apply) {
+  VerdictCard(Translations texts, Node improvement, Node fineTune, Consumer<Remedy> apply) {
+    this.fineTune = fineTune;
     this.improvement = improvement;
     this.texts = texts;
     this.words = new EstimateTexts(texts);
@@ -49,17 +53,26 @@ final class VerdictCard extends VBox {
   }
 
   void show(RunResult result) {
-    Estimate estimate = result.withEstimate().estimate();
-    boolean nearChance = estimate != null && !estimate.beatsBaseline();
+    Estimate estimate =
+        Optional.ofNullable(result.withEstimate().estimate()).map(Estimate::current).orElse(null);
+    boolean weak =
+        estimate != null
+            && (!estimate.beatsBaseline()
+                || (estimate.rare() != null && estimate.rare().mostlyMissed()));
     List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
-    (nearChance || !leading.isEmpty() ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
+    (weak || leading.stream().anyMatch(finding -> !finding.rejectsFineTuning())
+            ? StatusTone.WARNING
+            : StatusTone.NEUTRAL)
+        .applyTo(this);
+    threshold.setText("");
     forecast = EstimateTexts.isForecast(estimate);
     getChildren().setAll(leading.stream().map(this::line).toList());
     statement =
         estimate == null
             ? new VBox(LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium"))
             : verdict(estimate);
-    getChildren().addAll(statement, threshold, improvement);
+    Nodes.fillWidth(statement);
+    getChildren().addAll(LabelFactory.line(16, statement, fineTune), threshold, improvement);
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())
         .forEach(finding -> getChildren().add(line(finding)));
@@ -73,14 +86,8 @@ final class VerdictCard extends VBox {
         .ifPresent(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
   }
 
-  /** The verdict has the figures of the proposed threshold, or of none. */
-  void showThreshold(Optional<Double> value) {
-    threshold.setText(
-        value
-            .map(one -> texts.get("result.threshold.inUse", texts.formats().shortest(one)))
-            .orElse(""));
-    getChildren()
-        .removeIf(line -> value.isPresent() && Remedy.THRESHOLD.equals(line.getUserData()));
+  void showThreshold(Assessment assessment, double value) {
+    threshold.setText(value == Threshold.EVEN ? "" : words.verdict().threshold(assessment, value));
   }
 
   private VBox verdict(Estimate estimate) {
@@ -104,7 +111,11 @@ final class VerdictCard extends VBox {
     HBox line = LabelFactory.line(16, text);
     line.getStyleClass().add(finding.leadsTheVerdict() ? "leading-finding" : "finding");
     Remedy remedy = finding.remedy();
-    line.setUserData(remedy.action());
+    if (remedy.action().equals(Remedy.FINE_TUNE)) {
+      // This takes it from its place beside the verdict.
+      line.getChildren().add(fineTune);
+    }
+
     texts
         .find("result.remedy." + remedy.action())
         // Older versions proposed this, but the data of a forecast cannot be changed.

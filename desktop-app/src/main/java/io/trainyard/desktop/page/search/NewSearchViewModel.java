@@ -169,6 +169,7 @@ final class NewSearchViewModel {
     Set<String> taken = varied.stream().map(VariedHyperparameter::key).collect(Collectors.toSet());
     return HyperparameterCatalog.all().stream()
         .filter(model.get()::has)
+        .filter(known -> known != HyperparameterCatalog.FINE_TUNE)
         .filter(known -> !taken.contains(known.key()) && isUseful(known))
         .toList();
   }

@@ -2,11 +2,13 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SuggestedHyperparameters;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck;
@@ -37,6 +39,7 @@ final class AdditionalSettings {
   private final Map<String, StringProperty> typed = new HashMap<>();
   private final ReadOnlyIntegerWrapper edits = new ReadOnlyIntegerWrapper();
   private @Nullable DatasetView dataset;
+  private boolean canFineTune;
   private List<String> encoders = List.of();
 
   /**
@@ -59,7 +62,11 @@ final class AdditionalSettings {
   }
 
   /** Sets the encoders to choose from, and forgets a chosen one that is not among them. */
-  void setEncoders(List<Encoder> fitting) {
+  void setEncoders(List<Encoder> fitting, @Nullable RunView parent) {
+    // A clone keeps its settings, and those of a frozen encoder do not suit fine-tuning.
+    canFineTune =
+        (parent == null || parent.hyperparameters().fineTunes())
+            && fitting.stream().anyMatch(Encoder::isTunable);
     encoders = fitting.stream().map(Encoder::key).toList();
     StringProperty chosen = typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED);
     if (!encoders.contains(chosen.get())) {
@@ -79,6 +86,12 @@ final class AdditionalSettings {
         : Optional.empty();
   }
 
+  boolean fineTunes(ModelOption model) {
+    return canFineTune
+        && model.pretrained()
+        && Boolean.parseBoolean(typed(HyperparameterCatalog.FINE_TUNE, model).get());
+  }
+
   /** The number of changes so far, to listen to. */
   ReadOnlyIntegerProperty edits() {
     return edits.getReadOnlyProperty();
@@ -88,6 +101,7 @@ final class AdditionalSettings {
   List<HyperparameterDefinition<?>> offered(ModelOption model) {
     return HyperparameterCatalog.additional().stream()
         .filter(one -> model.has(one) && suitsDataset(one))
+        .filter(one -> one != HyperparameterCatalog.FINE_TUNE || canFineTune)
         .toList();
   }
 
@@ -96,11 +110,8 @@ final class AdditionalSettings {
     if (known == null) {
       return true;
     }
-    if (one == HyperparameterCatalog.CLASS_WEIGHTS && known.numberLabel() != null) {
-      return false;
-    }
-    if (known.tagLabel() != null
-        && (one == HyperparameterCatalog.CLASS_WEIGHTS || one == HyperparameterCatalog.TREES)) {
+    if (LabelType.of(known).obstacleTo(one).isPresent()
+        || (one == HyperparameterCatalog.ANSWER && KindViews.of(known.kind()).forecasts())) {
       return false;
     }
     return switch (one.group()) {

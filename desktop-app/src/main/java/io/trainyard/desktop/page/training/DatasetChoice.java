@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOptions;
@@ -220,9 +221,7 @@ final class DatasetChoice extends HBox {
     return texts.get(
         dataset.synthetic()
             ? "training.syntheticFacts"
-            : dataset.tagLabel() != null
-                ? "training.tagFacts"
-                : dataset.numberLabel() == null ? "training.facts" : "training.numberFacts",
+            : "training.facts." + LabelType.of(dataset).kind().word(),
         items,
         shape,
         dataset.classes());

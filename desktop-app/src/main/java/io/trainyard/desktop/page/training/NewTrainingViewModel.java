@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
@@ -61,6 +62,9 @@ final class NewTrainingViewModel {
     basic.reset(options.defaultsOf(model.get()));
     dataset.addListener((o, before, now) -> datasetChanged());
     model.addListener((o, before, now) -> updateUneditedFields());
+    additional
+        .typed(HyperparameterCatalog.FINE_TUNE, ModelOption.PRETRAINED)
+        .addListener((o, before, now) -> updateUneditedFields());
   }
 
   /** What suits one dataset rarely suits another. Only a clone takes its settings along. */
@@ -85,7 +89,7 @@ final class NewTrainingViewModel {
   void useDefaults(ModelOptions fitting, long trainingItems) {
     items = trainingItems;
     options = fitting;
-    additional.setEncoders(encoders());
+    additional.setEncoders(encoders(), parent);
     if (!canLearn(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
       modelChosen = false;
       model.set(fitting.best());
@@ -140,6 +144,7 @@ final class NewTrainingViewModel {
   private boolean changesTheMethod() {
     Set<String> changed = additional.changed(model.get()).keySet();
     return changed.contains(HyperparameterCatalog.RECIPE.key())
+        || changed.contains(HyperparameterCatalog.FINE_TUNE.key())
         || changed.contains(HyperparameterCatalog.TREES.key())
         || changed.contains(HyperparameterCatalog.FOLDS.key());
   }
@@ -170,7 +175,7 @@ final class NewTrainingViewModel {
   private Hyperparameters additionalDefaults(ModelOption option) {
     RunView run = parent;
     if (run == null || !option.equals(ModelOption.of(run.model(), run.hyperparameters()))) {
-      return options.defaultsOf(option);
+      return defaultsOf(option);
     }
     Hyperparameters usual = Hyperparameters.defaultsOf(option.type());
     Map<String, Object> encoder =
@@ -184,7 +189,14 @@ final class NewTrainingViewModel {
   }
 
   private void updateUneditedFields() {
-    basic.follow(options.defaultsOf(model.get()));
+    basic.follow(defaultsOf(model.get()));
+  }
+
+  private Hyperparameters defaultsOf(ModelOption option) {
+    Hyperparameters usual = options.defaultsOf(option);
+    return additional.fineTunes(option)
+        ? FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE)
+        : usual;
   }
 
   /**
@@ -199,7 +211,7 @@ final class NewTrainingViewModel {
     model.set(ModelOption.of(run.model(), run.hyperparameters()));
     dataset.set(datasetName);
     basic.fix(run.hyperparameters());
-    additional.setEncoders(encoders());
+    additional.setEncoders(encoders(), parent);
     additional.fill(run.hyperparameters().additional(), model.get());
     name.set("");
     tags.set(String.join(", ", run.tags()));

@@ -43,6 +43,9 @@ record TrainingOutlook(
                     texts.get(
                         one.forecasts() ? "training.will.forecast" : "training.will.encode",
                         one.key())));
+    if (fineTunes()) {
+      steps.add(texts.get("training.will.fineTune"));
+    }
     if (form.folds() > 1) {
       steps.add(texts.get("training.will.folds", form.folds()));
     }
@@ -63,6 +66,10 @@ record TrainingOutlook(
 
   private Optional<Encoder> encoder() {
     return form.additional().encoder(form.model().get());
+  }
+
+  private boolean fineTunes() {
+    return form.additional().fineTunes(form.model().get());
   }
 
   private boolean stopsEarly() {
@@ -106,7 +113,13 @@ record TrainingOutlook(
     long epochs = Long.parseLong(form.epochs().get().strip());
     return speed(run -> dataset != null && dataset.id().equals(run.datasetId()))
         .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)))
-        .or(() -> form.options().timeOf(form.model().get()).map(usual -> scaled(usual, epochs)));
+        .or(
+            () ->
+                fineTunes()
+                    ? encoder().flatMap(form.options()::timeOfFineTuning)
+                    : form.options()
+                        .timeOf(form.model().get())
+                        .map(usual -> scaled(usual, epochs)));
   }
 
   /** With an encoder, nearly all the time goes into encoding, which happens once. */
@@ -121,6 +134,7 @@ record TrainingOutlook(
         .filter(run -> run.model() == form.model().get().type())
         .filter(run -> Encoder.of(run.hyperparameters()).equals(encoder()))
         .filter(run -> TabularRecipe.isUsedBy(run.hyperparameters()) == form.usesTabularRecipe())
+        .filter(run -> run.hyperparameters().fineTunes() == fineTunes())
         .filter(condition)
         .map(RunView::result)
         .filter(Objects::nonNull)

@@ -43,7 +43,7 @@ class ImprovementLineTest {
   }
 
   @Test
-  void saysWhetherItHelpedAndWhatFlatters() throws Exception {
+  void givesFiguresOnlyForAGainThatTheCorrectionsCannotExplain() throws Exception {
     Score before = new Score(ScoreMetric.ACCURACY, 0.865);
     Score after = new Score(ScoreMetric.ACCURACY, 0.98);
     List<String> caveats = List.of(Improvement.ONLY_MISTAKES);
@@ -52,10 +52,13 @@ class ImprovementLineTest {
             shownFor(
                 new Improvement("better", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
         .contains("Es hat geholfen:")
-        .anyMatch(
-            text ->
-                text.startsWith("24 jetzt richtig und 1 jetzt falsch (+11,5 %)")
-                    && text.contains("schönt"));
+        .anyMatch(text -> text.startsWith("24 jetzt richtig und 1 jetzt falsch (+11,5 %)"));
+    assertThat(
+            shownFor(
+                new Improvement(
+                    "withinNoise", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
+        .anyMatch(text -> text.endsWith("mit neuen Elementen."))
+        .noneMatch(text -> text.contains("%"));
   }
 
   @Test

@@ -71,7 +71,9 @@ class ClassifiedFilesViewModelTest {
 
     assertThat(pictures.csv().lines())
         .containsExactly(
-            "file,prediction,probability,unfamiliar", "'=a90.png,cat,0.9,", "b55.png,cat,0.55,");
+            "file,prediction,probability,unfamiliar,probability_cat,probability_dog",
+            "'=a90.png,cat,0.9,,0.9,0.1",
+            "b55.png,cat,0.55,,0.55,0.45");
   }
 
   @Test

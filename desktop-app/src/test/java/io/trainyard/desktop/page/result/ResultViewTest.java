@@ -23,6 +23,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.desktop.CutOffTexts;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -186,7 +188,17 @@ class ResultViewTest {
     master.on(MODEL + "/threshold", model(0.3));
     Finding advice =
         FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9, 0.3);
-    show(Language.ENGLISH, assessment(GOOD), advice);
+    BooleanSupplier stored = () -> master.requests().contains("PUT " + MODEL + "/threshold");
+    Assessment plain = assessment(GOOD);
+    Assessment moved = assessment(GOOD.withRare(new RareClass("yes", 0.9, 0.7, null)));
+    master.onEach(MODEL, () -> model(stored.getAsBoolean() ? 0.3 : null));
+    master.onEach(
+        MODEL + "/assessment",
+        () ->
+            stored.getAsBoolean()
+                ? plain.withThreshold(moved)
+                : plain.withFindings(List.of(advice)));
+    open(Language.ENGLISH, run(GOOD, List.of(advice)));
     press("Threshold");
     assertThat(view.lookup("#store-threshold").isDisabled()).isTrue();
 
@@ -199,7 +211,9 @@ class ResultViewTest {
 
     assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
     assertThat(texts()).contains("stored: 30 %").doesNotContain("Use the threshold");
-    assertThat(texts()).anyMatch(text -> text.startsWith("The model uses the threshold 0.3."));
+    assertThat(texts())
+        .anyMatch(text -> text.endsWith("threshold of 0.3 on; the figures are those with it."))
+        .anyMatch(text -> text.startsWith("Finds about 9 of 10 cases"));
   }
 
   @Test

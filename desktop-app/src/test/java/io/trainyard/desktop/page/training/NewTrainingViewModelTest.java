@@ -203,6 +203,19 @@ class NewTrainingViewModelTest {
   }
 
   @Test
+  void fineTuningBringsItsOwnDefaults() {
+    form.useDefaults(SampleOptions.photos(), 120);
+    form.additional().typed(HyperparameterCatalog.FINE_TUNE, ModelOption.PRETRAINED).set("true");
+
+    TaskRequest request = form.requests().request("x");
+    assertThat(request.epochs()).isEqualTo(3);
+    assertThat(request.additional())
+        .containsEntry("fineTune", true)
+        .containsEntry("optimizer", "adamw")
+        .doesNotContainKey("folds");
+  }
+
+  @Test
   void theMlpLearnsFromScratchAndOnlyItAugments() {
     ModelOption mlp = ModelOption.of(ModelType.MLP);
     form.useDefaults(SampleOptions.photos(), 120);

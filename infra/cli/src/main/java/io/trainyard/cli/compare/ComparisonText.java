@@ -9,6 +9,7 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.ArrayList;
@@ -27,7 +28,14 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     row(table, "run", Outcome::runId);
     row(table, "state", outcome -> outcome.state().name());
     comparison.rankings().forEach(ranking -> shared(table, ranking));
-    row(table, "estimate", o -> o.estimate() == null ? NONE : ScoreText.withInterval(o.estimate()));
+    row(
+        table,
+        "estimate",
+        o ->
+            o.estimate() == null
+                ? NONE
+                : ScoreText.withInterval(o.estimate())
+                    + VerdictSentences.PLAIN.inUse(o.estimate()));
     for (Setting setting : comparison.differing()) {
       List<String> cells = new ArrayList<>(List.of(setting.word()));
       setting.values().forEach(value -> cells.add(datasets.replaceIds(value)));

@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard dataset list}: lists the datasets. */
@@ -32,9 +33,7 @@ public final class DatasetListCommand extends ClusterCommand {
               + (dataset.version() == null ? "" : " (version " + dataset.versionNumber() + ")")
               + (dataset.synthetic() ? " (synthetic)" : ""),
           QuantityFormat.count(items),
-          dataset.numberLabel() == null
-              ? dataset.classes() + (dataset.tagLabel() == null ? "" : " tags")
-              : "number",
+          LabelType.of(dataset).brief(),
           QuantityFormat.bytes(dataset.storedBytes()),
           Integer.toString(dataset.copies()),
           context.times().ago(dataset.storedAt()));

@@ -5,7 +5,8 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -64,8 +65,7 @@ public final class DatasetShowCommand extends ClusterCommand {
 
   private void items(DatasetView view) {
     boolean texts = !view.textColumns().isEmpty();
-    NumberLabel number = view.numberLabel();
-    String noun = view.tagLabel() == null ? " classes" : " tags";
+    LabelType label = LabelType.of(view);
     String item =
         texts && view.learnedColumns() == null
             ? "text"
@@ -75,9 +75,11 @@ public final class DatasetShowCommand extends ClusterCommand {
         QuantityFormat.count(view.items())
             + ", each with "
             + item
-            + (number == null ? "; " + view.classes() + noun : ""));
-    if (number != null) {
-      line("label", DatasetText.numberLabel(view.labels().get(0), number));
+            + (label instanceof OneNumber
+                ? ""
+                : "; " + view.classes() + " " + label.kind().word()));
+    if (label instanceof OneNumber number) {
+      line("label", DatasetText.numberLabel(number.column(), number.scale()));
     }
     if (texts) {
       line("texts", DatasetText.learnedAsText(view.textColumns()));

@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadList;
+import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard dataset uploads}: lists the uploads that are not published. */
@@ -29,10 +30,7 @@ public final class UploadListCommand extends ClusterCommand {
           upload.id(),
           upload.name(),
           QuantityFormat.count(upload.preview().items()),
-          upload.preview().numberLabel() == null
-              ? upload.preview().balance().size()
-                  + (upload.preview().tagLabel() == null ? "" : " tags")
-              : "number",
+          LabelType.of(upload.preview()).brief(),
           QuantityFormat.count(upload.preview().faults()),
           context.times().ago(upload.stagedAt()));
     }

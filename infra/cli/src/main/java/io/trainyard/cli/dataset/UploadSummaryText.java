@@ -5,9 +5,10 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,11 +59,11 @@ final class UploadSummaryText {
 
   private void itemsAndLabel() {
     items();
-    NumberLabel number = preview.numberLabel();
-    if (number == null) {
-      add(preview.tagLabel() == null ? "classes" : "tags", classes());
+    LabelType label = LabelType.of(preview);
+    if (label instanceof OneNumber number) {
+      add("label", DatasetText.numberLabel(number.column(), number.scale()));
     } else {
-      add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
+      add(label.kind().word(), classes());
     }
   }
 

@@ -9,6 +9,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.score.Estimate;
@@ -51,7 +52,11 @@ public final class ModelListCommand extends ClusterCommand {
           "%.12s".formatted(model.id()),
           ModelTypeText.of(model.model(), model.hyperparameters()),
           datasets.of(model.dataset(), model.datasetId()),
-          estimate == null ? ScoreText.value(model.testScore()) : ScoreText.rounded(estimate),
+          estimate == null
+              ? ScoreText.value(model.testScore())
+              : VerdictSentences.PLAIN
+                  .rareFigure(estimate)
+                  .orElse(ScoreText.rounded(estimate.current())),
           QuantityFormat.bytes(model.bytes()),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),

@@ -3,11 +3,12 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Csv;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.ClassColumns;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,15 +37,17 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
 
   static AnsweredRows read(Path csv) throws IOException {
     try (BufferedReader file = Files.newBufferedReader(csv)) {
-      List<String> columns = plain(Csv.read(file).orElse(List.of("", "", "", "")));
+      List<String> columns =
+          ClassColumns.before(plain(Csv.read(file).orElse(List.of("", "", "", ""))));
       List<List<String>> first = new ArrayList<>();
       long total = 0;
       int unanswered = 0;
       for (var row = Csv.read(file); row.isPresent(); row = Csv.read(file)) {
         total++;
-        unanswered += isUnanswered(row.get()) ? 1 : 0;
+        List<String> cells = row.get().subList(0, columns.size());
+        unanswered += isUnanswered(cells) ? 1 : 0;
         if (first.size() < SHOWN_ROWS) {
-          first.add(plain(row.get()));
+          first.add(plain(cells));
         }
       }
       return new AnsweredRows(columns, first, total, unanswered);
@@ -66,16 +69,13 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
   }
 
   /** A table with the columns that show a person which row is which. */
-  Table toTable(@Nullable Preparation preparation) {
-    boolean number = NumberLabel.of(preparation) != null;
+  Table toTable(ModelInputs model) {
+    Preparation preparation = model.anyPreparation();
+    LabelType label = LabelType.of(model);
+    boolean number = label instanceof OneNumber;
     int end = columns.size() - REMARK_COLUMNS;
     int own = end - (number ? PredictedNumber.COLUMNS.size() : ANSWER_COLUMNS);
-    int given = own;
-    while (TagLabel.of(preparation) != null
-        && given > 1
-        && columns.get(given - 1).startsWith(PredictedTags.COLUMN_PREFIX)) {
-      given--;
-    }
+    int given = end - label.answerColumns(1).size();
     List<Integer> shown = shownColumns(preparation, columns.subList(0, given));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
     // Times differ in their last digits, which a shortened column would lose.

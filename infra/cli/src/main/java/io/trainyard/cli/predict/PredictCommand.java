@@ -30,6 +30,8 @@ public final class PredictCommand extends JsonLinesCommand {
   /** No model has more classes. */
   private static final int MAX_TOP = 1000;
 
+  private static final int USUAL_TOP = 3;
+
   @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "model")
   private String model = "";
 
@@ -54,11 +56,14 @@ public final class PredictCommand extends JsonLinesCommand {
   @Option(names = "--strict")
   private boolean strict;
 
+  @Option(names = "--dates", paramLabel = "day-first|month-first")
+  private @Nullable String dates;
+
   @Option(names = "--totals")
   private boolean totals;
 
   @Option(names = "--top", paramLabel = "N")
-  private int top = 3;
+  private int top = USUAL_TOP;
 
   @Option(names = "--invert", paramLabel = "MODE", completionCandidates = InvertNames.class)
   private Invert invert = Invert.AUTO;
@@ -91,13 +96,19 @@ public final class PredictCommand extends JsonLinesCommand {
     if (top < 1) {
       throw new UsageException("--top must be at least 1.");
     }
+    if (dates != null && !dates.matches("(?i)(day|month)-first")) {
+      throw new UsageException("--dates must be day-first or month-first.");
+    }
     List<FileToClassify> given = checkedFiles();
-    top = Math.min(top, MAX_TOP);
+    // A file has one answer, but three classes tell whether the model has only two.
+    top = output == null ? Math.min(top, MAX_TOP) : USUAL_TOP;
     TrainyardClient client = context.client();
     String run = ModelLookup.runId(client, model);
     PredictionView view = view();
     ModelsClient asked = totals ? client.models().totals() : client.models();
-    ModelsClient models = strict ? asked.strict() : asked;
+    ModelsClient dated =
+        dates == null ? asked : asked.dayFirst(dates.equalsIgnoreCase("day-first"));
+    ModelsClient models = strict ? dated.strict() : dated;
     ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
     TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
     OptionalInt listed =

@@ -5,6 +5,7 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
@@ -25,6 +26,7 @@ final class PredictionCsvFile implements PredictionView {
   private final TerminalOutput terminal;
   private final List<List<String>> rows = new ArrayList<>();
   private List<String> answers = List.of("prediction", "probability");
+  private List<String> ofClasses = List.of();
   private final FailedFiles failed = new FailedFiles();
 
   PredictionCsvFile(Path target, TerminalOutput terminal) {
@@ -53,11 +55,15 @@ final class PredictionCsvFile implements PredictionView {
   }
 
   private List<String> marked(Prediction prediction) {
-    return endingWith(cells(prediction), Remarks.cell(prediction.unfamiliar()));
+    List<String> answer = cells(prediction);
+    return joined(
+        answer,
+        Remarks.cell(prediction.unfamiliar()),
+        ofClasses.isEmpty() ? List.of() : ClassColumns.cells(prediction.classes()));
   }
 
-  private static List<String> endingWith(List<String> cells, String last) {
-    return Stream.concat(cells.stream(), Stream.of(last)).toList();
+  private static List<String> joined(List<String> answer, String mark, List<String> last) {
+    return Stream.of(answer, List.of(mark), last).flatMap(List::stream).toList();
   }
 
   private List<String> cells(Prediction prediction) {
@@ -73,6 +79,7 @@ final class PredictionCsvFile implements PredictionView {
               PredictedTags.inOrder(prediction.classes()).map(ClassProbability::label));
       return tags.cells(prediction.classes());
     }
+    ofClasses = ClassColumns.names(prediction.classes());
     ClassProbability best = prediction.classes().get(0);
     return List.of(best.label(), best.shortText());
   }
@@ -88,7 +95,9 @@ final class PredictionCsvFile implements PredictionView {
   /** A file that has failed gets empty cells. */
   private String line(List<String> row) {
     return Csv.lineWithoutFormulas(
-        row.size() > 1 ? row : row(row.get(0), Collections.nCopies(answers.size() + 1, "")));
+        row.size() > 1
+            ? row
+            : row(row.get(0), Collections.nCopies(answers.size() + 1 + ofClasses.size(), "")));
   }
 
   @Override
@@ -103,7 +112,7 @@ final class PredictionCsvFile implements PredictionView {
               .map(this::line)
               .collect(
                   Collectors.joining(
-                      "", line(row("file", endingWith(answers, Remarks.UNFAMILIAR))), "")));
+                      "", line(row("file", joined(answers, Remarks.UNFAMILIAR, ofClasses))), "")));
     } catch (IOException e) {
       throw new UsageException("\"" + target + "\" cannot be written: " + e.getMessage() + ".", e);
     }

@@ -10,6 +10,7 @@ import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +66,7 @@ public final class ProposeCommand extends ClusterCommand {
         .forEach(file -> table.addTable(file.path()));
     int count = table.save();
     table.failed().print(context.terminal());
-    boolean number = preparation != null && preparation.numberLabel() != null;
-    String order = number ? "" : ", the most doubtful first";
+    String order = LabelKind.of(preparation) == LabelKind.NUMBER ? "" : ", the most doubtful first";
     String text =
         "%s has %s%s. Correct the labels that you check, and delete the other rows. `trainyard dataset change DATASET --labels %1$s` then adds these items."
             .formatted(output, QuantityFormat.count(count, "proposal"), order);

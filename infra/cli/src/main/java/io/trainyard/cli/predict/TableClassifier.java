@@ -40,7 +40,7 @@ record TableClassifier(
   int classify(Path table, int top, @Nullable Path output) {
     if (output != null) {
       boolean remarks = !isForecast();
-      save(remarks ? models.withRemarks() : models, table, output);
+      save(remarks ? models.withRemarks().withProbabilities() : models, table, output);
       return strict && remarks ? read(output).unanswered() : 0;
     }
     return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
@@ -110,7 +110,7 @@ record TableClassifier(
     PredictionList summary = download(models.withRemarks(), table, answers);
     terminal.print(terminal.style().dim(ModelText.of(summary)));
     AnsweredRows rows = read(answers);
-    terminal.print(terminal.fit(rows.toTable(models.inputs(run).anyPreparation())));
+    terminal.print(terminal.fit(rows.toTable(models.inputs(run))));
     rows.more().ifPresent(terminal::print);
     totals(summary).forEach(terminal::print);
     rows.remarks().forEach(remark -> terminal.print(Words.safe(remark)));

@@ -58,6 +58,10 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   /** Ends with an empty line. */
   public void print() {
+    new AssessmentPrinter(output, runId, assessment.current()).printAll();
+  }
+
+  private void printAll() {
     for (Finding first : findings(true)) {
       sentence(output.style().caution(Words.safe(first.text())));
       command(first);
@@ -156,7 +160,11 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     if (estimate.beatsBaseline()) {
       columns();
     }
-    MemberSentence.PLAIN.of(assessment).ifPresent(this::sentence);
+    // On changed data, the scores of the members would contradict the verdict.
+    MemberSentence.PLAIN
+        .of(assessment)
+        .filter(text -> estimate.changed() == null)
+        .ifPresent(this::sentence);
   }
 
   private void series(ForecastSpan span) {

@@ -188,7 +188,8 @@ final class RunDetailsPrinter {
   private void result(RunResult result) {
     Score validation = result.validationScore();
     RunResultText text = new RunResultText(result);
-    line("test", text.test());
+    boolean threshold = result.estimate() != null && result.estimate().atThreshold() != null;
+    line("test", text.test() + (threshold ? ", without the threshold" : ""));
     if (validation != null) {
       line("validation", ScoreText.value(validation) + " " + validated(result));
     }

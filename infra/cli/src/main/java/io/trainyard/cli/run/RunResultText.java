@@ -44,7 +44,8 @@ public record RunResultText(RunResult result) {
     boolean trees = settings.trees() && !result.lacksTrees();
     return (folds == 1 ? "" : folds + " networks of ")
         + QuantityFormat.count(result.parameters())
-        + (trees ? " parameters with trees, " : " parameters, ")
+        + (trees ? " parameters with trees" : " parameters")
+        + (settings.fineTunes() && !result.keptFrozenEncoder() ? " plus adapters, " : ", ")
         + QuantityFormat.bytes(result.modelBytes());
   }
 }

@@ -2,10 +2,9 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -39,15 +38,17 @@ public final class RunShowCommand extends ClusterCommand {
         verdict.print();
         assessment = verdict.assessment();
         if (assessment.classes().size() == 2) {
-          printThreshold(view.runId(), assessment.classes().get(1).name());
+          printThreshold(view.runId(), assessment);
         }
       }
-      new RunDetailsPrinter(view, context, dataset, assessment).print();
+      new RunDetailsPrinter(
+              view, context, dataset, assessment == null ? null : assessment.current())
+          .print();
     }
     return ExitCode.OK;
   }
 
-  private void printThreshold(String runId, String second) {
+  private void printThreshold(String runId, Assessment assessment) {
     Double threshold;
     try {
       threshold = context.client().models().find(runId).threshold();
@@ -56,12 +57,7 @@ public final class RunShowCommand extends ClusterCommand {
       return;
     }
     if (threshold != null) {
-      context
-          .terminal()
-          .printWrapped(
-              "The model answers \"%s\" from its stored threshold of %s on; the figures are those without it."
-                  .formatted(Words.safe(second), QuantityFormat.number(threshold)),
-              0);
+      context.terminal().printWrapped(VerdictSentences.PLAIN.threshold(assessment, threshold), 0);
       context.terminal().print("");
     }
   }

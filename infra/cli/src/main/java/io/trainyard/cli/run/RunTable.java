@@ -6,6 +6,7 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
@@ -123,7 +124,12 @@ final class RunTable {
       Estimate estimate = result.estimate();
       return estimate == null
           ? ScoreText.withUnit(result.testScore())
-          : ScoreText.rounded(estimate) + " " + ScoreText.name(estimate.score().metric());
+          : VerdictSentences.PLAIN
+              .rareFigure(estimate)
+              .orElse(
+                  ScoreText.rounded(estimate.current())
+                      + " "
+                      + ScoreText.name(estimate.score().metric()));
     }
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {

@@ -13,19 +13,22 @@ public final class ModelTypeText {
   private ModelTypeText() {}
 
   public static String of(ModelType model, Hyperparameters settings) {
-    return of(model, settings, settings.trees());
+    return of(model, settings, settings.trees(), settings.fineTunes());
   }
 
   public static String of(RunView run) {
-    return of(run.model(), run.hyperparameters(), run.hasTrees());
+    return of(run.model(), run.hyperparameters(), run.hasTrees(), run.hasAdapters());
   }
 
   public static String of(SearchView search) {
     return of(search.model(), search.encoder());
   }
 
-  private static String of(ModelType model, Hyperparameters settings, boolean trees) {
-    return of(model, Encoder.of(settings).map(Encoder::key).orElse(null)) + (trees ? "+trees" : "");
+  private static String of(
+      ModelType model, Hyperparameters settings, boolean trees, boolean adapters) {
+    return of(model, Encoder.of(settings).map(Encoder::key).orElse(null))
+        + (trees ? "+trees" : "")
+        + (adapters ? "+LoRA" : "");
   }
 
   private static String of(ModelType model, @Nullable String encoder) {

@@ -14,6 +14,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
@@ -25,6 +26,7 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -146,7 +148,9 @@ final class TrainingTextView implements TrainingView {
   public void finished(RunView run, @Nullable Improvement improvement) {
     progress.clear();
     summary.print(run);
-    if (improvement != null) {
+    if (improvement != null
+        && !ImprovementSentences.addsNothingTo(
+            Objects.requireNonNull(run.result()).estimate(), improvement)) {
       terminal.print("");
       terminal.printWrapped(terminal.style().bold(Words.safe(improvement.sentence())), 0);
     }

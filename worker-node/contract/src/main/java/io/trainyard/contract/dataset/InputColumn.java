@@ -95,8 +95,8 @@ public sealed interface InputColumn {
    * for the others. A value that is not listed gives only zeros. The numbers of its parts follow.
    *
    * @param values the values that have a number of their own, in the order of these numbers
-   * @param fill the value for an empty cell: the most frequent one, or an empty text if gaps are a
-   *     value of their own
+   * @param fill the value for an empty cell: one such as None, else the most frequent one, or an
+   *     empty text if gaps are a value of their own
    * @param parts what it takes from lists or codes; an empty cell has those of the fill
    * @param rareValues whether the training rows had further values, too rare to be listed
    */

@@ -25,7 +25,9 @@ final class Connections {
 
   private final ProxyVariables proxies;
   private final TrustedAuthorities authorities;
-  private final Map<Optional<HttpProxy>, HttpClient> clients = new HashMap<>();
+  private final Map<Transport, HttpClient> clients = new HashMap<>();
+
+  private record Transport(Optional<HttpProxy> proxy, boolean tls) {}
 
   Connections(Map<String, String> environment) {
     this.proxies = new ProxyVariables(environment);
@@ -51,7 +53,8 @@ final class Connections {
 
   private Response send(HttpRequest request, Optional<HttpProxy> proxy, Duration timeout)
       throws DownloadException, InterruptedException {
-    var pending = client(proxy).sendAsync(request, BodyHandlers.ofPublisher());
+    Transport transport = new Transport(proxy, "https".equalsIgnoreCase(request.uri().getScheme()));
+    var pending = client(transport).sendAsync(request, BodyHandlers.ofPublisher());
     String server = proxy.map(used -> "the proxy " + used).orElse("it");
     try {
       var response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -89,25 +92,31 @@ final class Connections {
     return DownloadException.cutOff(server + " ends the connection without an answer", failure);
   }
 
-  private synchronized HttpClient client(Optional<HttpProxy> proxy) throws DownloadException {
-    HttpClient client = clients.get(proxy);
+  private synchronized HttpClient client(Transport transport) throws DownloadException {
+    HttpClient client = clients.get(transport);
     if (client == null) {
-      client = newClient(proxy);
-      clients.put(proxy, client);
+      client = newClient(transport);
+      clients.put(transport, client);
     }
     return client;
   }
 
-  private HttpClient newClient(Optional<HttpProxy> proxy) throws DownloadException {
+  private HttpClient newClient(Transport transport) throws DownloadException {
     HttpClient.Builder client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .sslContext(authorities.context());
-    proxy.ifPresent(
-        used ->
-            client.proxy(
-                ProxySelector.of(InetSocketAddress.createUnresolved(used.host(), used.port()))));
+            .connectTimeout(CONNECT_TIMEOUT);
+    // Reading all certificates takes about a second.
+    if (transport.tls()) {
+      client.sslContext(authorities.context());
+    }
+    transport
+        .proxy()
+        .ifPresent(
+            used ->
+                client.proxy(
+                    ProxySelector.of(
+                        InetSocketAddress.createUnresolved(used.host(), used.port()))));
     return client.build();
   }
 }

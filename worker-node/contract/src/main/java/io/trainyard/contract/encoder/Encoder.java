@@ -88,6 +88,11 @@ public enum Encoder {
     return input == Input.SERIES;
   }
 
+  /** Whether it can be fine-tuned. */
+  public boolean isTunable() {
+    return this == DINOV2_SMALL || this == MINILM || this == MULTILINGUAL_MINILM;
+  }
+
   /** How many numbers it gives for one picture, text or clip; 0 for series. */
   public int embeddingSize() {
     return embeddingSize;

@@ -71,10 +71,7 @@ public enum ReasonCode {
   OUT_OF_MEMORY,
   /** Too many attempts have failed without progress (attempts, the last reason in English). */
   NO_PROGRESS,
-  /**
-   * Too many attempts have failed without progress, the last one because its worker ended or
-   * stopped responding (attempts).
-   */
+  /** Too many attempts failed without progress; the last one lost its worker (attempts). */
   WORKERS_LOST,
   KAFKA_DOWN,
   /** (a sentence in English). */
@@ -152,10 +149,7 @@ public enum ReasonCode {
   LEARNS_FROM_SPECTRUM,
   /** No encoder suits the items (model type). */
   CHOSE_FOR_OTHER_ITEMS,
-  /**
-   * The network learns from scratch, because weights cannot be had (model type, why in English,
-   * encoder).
-   */
+  /** Without weights, the network learns from scratch (model type, why in English, encoder). */
   CHOSE_WITHOUT_WEIGHTS,
   /** A pretrained model forecasts beside the network (encoder). */
   FORECASTER_CHOSEN,
@@ -163,10 +157,11 @@ public enum ReasonCode {
   FORECASTER_GIVEN,
   /** None does, because its weights cannot be had (encoder, why in English). */
   FORECASTER_MISSING,
-  /** How long it takes to encode a dataset for the first time (items, seconds). */
+  /** How long it takes to encode a dataset for the first time (items, seconds or minutes). */
   ENCODING_SECONDS,
-  /** The same for a longer time (items, minutes). */
   ENCODING_MINUTES,
+  FINE_TUNING_MINUTES,
+  FINE_TUNING_NEEDS_ENCODER,
   /** The stored pictures are smaller than an encoder wants (width, height). */
   PICTURES_SMALL_FOR_ENCODER,
   /** The pictures may be drawings or scans, which a CNN may learn better than an encoder. */
@@ -175,6 +170,8 @@ public enum ReasonCode {
   TRAINS_FOLDS,
   /** The choice includes trees. */
   GROWS_TREES,
+  /** The label is an amount whose typical values would add up to far too little. */
+  ANSWERS_EXPECTED_VALUES,
   /** The dataset cannot have trees (the most columns, the most classes). */
   TREES_NEED_TABLE,
   /** The dataset has too few items, or groups of items, for the folds (most folds). */
@@ -191,6 +188,7 @@ public enum ReasonCode {
   ENCODER_NEEDS_SOUNDS,
   /** The hyperparameter changes pictures, which an encoder sees only once (its key). */
   SETTING_NOT_WITH_ENCODER,
+  SETTING_NOT_WITH_FINE_TUNING,
   /** A request is refused, because a hyperparameter has another value than allowed (its key). */
   SETTING_NOT_ALLOWED,
   /** The hyperparameter needs a dataset with validation items (its key). */
@@ -199,6 +197,8 @@ public enum ReasonCode {
   SETTING_NEEDS_PICTURES,
   /** The hyperparameter concerns classes, and the label is a number (its key). */
   SETTING_NEEDS_CLASSES,
+  /** The hyperparameter concerns the prediction of a number for each item (its key). */
+  SETTING_NEEDS_NUMBER,
   /** The label is tags (key). */
   SETTING_NOT_WITH_TAGS,
   /** A search varies the hyperparameter, but has fewer than two values for it (its key). */

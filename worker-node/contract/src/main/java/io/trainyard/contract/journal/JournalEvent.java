@@ -11,6 +11,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchAction;
@@ -233,6 +234,8 @@ public sealed interface JournalEvent {
   /**
    * A user changes the run's name, tags, notes, archived flag or the threshold of its model. Null
    * leaves a value unchanged.
+   *
+   * @param estimate of the model with this threshold; null before 0.5.0
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Annotated(
@@ -241,10 +244,26 @@ public sealed interface JournalEvent {
       @Nullable List<String> tags,
       @Nullable String notes,
       @Nullable Boolean archived,
-      @Nullable Double threshold)
+      @Nullable Double threshold,
+      @Nullable Estimate estimate)
       implements RunEvent {
     public Annotated {
       tags = tags == null ? null : List.copyOf(tags);
+    }
+
+    /** Without an estimate. */
+    public Annotated(
+        String runId,
+        @Nullable String name,
+        @Nullable List<String> tags,
+        @Nullable String notes,
+        @Nullable Boolean archived,
+        @Nullable Double threshold) {
+      this(runId, name, tags, notes, archived, threshold, null);
+    }
+
+    public Annotated withEstimate(@Nullable Estimate measured) {
+      return new Annotated(runId, name, tags, notes, archived, threshold, measured);
     }
 
     public static Annotated ofThreshold(String runId, double threshold) {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,9 +10,23 @@ import java.util.TreeMap;
  *
  * @param recommendedSeconds for the recommended model, with the encoding of the items
  * @param fromScratchSeconds for each model type that can learn the dataset
+ * @param fineTuningSeconds for each encoder that can be fine-tuned on it, after a run with that
+ *     encoder
  */
-public record ExpectedTimes(long recommendedSeconds, Map<ModelType, Long> fromScratchSeconds) {
+public record ExpectedTimes(
+    long recommendedSeconds,
+    Map<ModelType, Long> fromScratchSeconds,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> fineTuningSeconds) {
   public ExpectedTimes {
     fromScratchSeconds = Collections.unmodifiableMap(new TreeMap<>(fromScratchSeconds));
+    fineTuningSeconds =
+        fineTuningSeconds == null
+            ? Map.of()
+            : Collections.unmodifiableMap(new TreeMap<>(fineTuningSeconds));
+  }
+
+  /** For a dataset on which no encoder can be fine-tuned. */
+  public ExpectedTimes(long recommendedSeconds, Map<ModelType, Long> fromScratchSeconds) {
+    this(recommendedSeconds, fromScratchSeconds, Map.of());
   }
 }

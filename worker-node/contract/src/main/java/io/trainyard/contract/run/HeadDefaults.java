@@ -30,19 +30,23 @@ final class HeadDefaults {
   private HeadDefaults() {}
 
   static Hyperparameters of(DatasetView dataset) {
-    return of(dataset, LEARNING_RATE, FEWEST_ITERATIONS);
+    return of(dataset.trainingItems(), dataset.classes());
+  }
+
+  static Hyperparameters of(long trainingItems, int classes) {
+    return of(trainingItems, classes, LEARNING_RATE, FEWEST_ITERATIONS);
   }
 
   /** The embeddings of all clips share most of their length, so smaller steps do better. */
   static Hyperparameters ofSounds(ModelType model, DatasetView dataset) {
-    return of(dataset, RATE_FOR_SOUNDS, ITERATIONS_FOR_SOUNDS);
+    return of(dataset.trainingItems(), dataset.classes(), RATE_FOR_SOUNDS, ITERATIONS_FOR_SOUNDS);
   }
 
-  private static Hyperparameters of(DatasetView dataset, double rate, int iterations) {
-    long items = Math.max(1, dataset.trainingItems());
+  private static Hyperparameters of(long trainingItems, int classes, double rate, int iterations) {
+    long items = Math.max(1, trainingItems);
     int batchSize = (int) Math.min(BATCH_SIZE, Long.highestOneBit(items));
     double enough = Math.ceil(iterations / Math.ceil((double) items / batchSize));
-    int units = Math.min(MOST_UNITS, Integer.highestOneBit(2 * dataset.classes()));
+    int units = Math.min(MOST_UNITS, Integer.highestOneBit(2 * classes));
     return new Hyperparameters(
         (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, enough)),
         batchSize,

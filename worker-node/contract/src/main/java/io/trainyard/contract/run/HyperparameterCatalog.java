@@ -13,6 +13,7 @@ import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
 import io.trainyard.contract.run.HyperparameterType.Switch;
 import io.trainyard.contract.run.HyperparameterType.WholeNumber;
 import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
+import io.trainyard.contract.score.Sums;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,6 +57,9 @@ public final class HyperparameterCatalog {
               Stream.concat(Stream.of(Encoder.NONE), Stream.of(Encoder.values()).map(Encoder::key))
                   .toList()),
           model -> model == ModelType.MLP ? Encoder.NONE : null);
+  public static final HyperparameterDefinition<Boolean> FINE_TUNE =
+      new HyperparameterDefinition<>(
+          "fineTune", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null);
   public static final HyperparameterDefinition<String> RECIPE =
       new HyperparameterDefinition<>(
           "recipe",
@@ -81,6 +85,8 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> CLASS_WEIGHTS =
       choice("classWeights", LEARNING, "equal", "balanced");
 
+  public static final HyperparameterDefinition<String> ANSWER =
+      choice("answer", LEARNING, Sums.TYPICAL, Sums.EXPECTED);
   public static final HyperparameterDefinition<Long> FOLDS =
       new HyperparameterDefinition<>("folds", LEARNING, new WholeNumber(1, 20), model -> 1L);
 
@@ -105,6 +111,7 @@ public final class HyperparameterCatalog {
           LEARNING_RATE,
           SEED,
           ENCODER,
+          FINE_TUNE,
           RECIPE,
           TREES,
           UNITS,
@@ -115,6 +122,7 @@ public final class HyperparameterCatalog {
           SCHEDULE,
           WARMUP_EPOCHS,
           CLASS_WEIGHTS,
+          ANSWER,
           FOLDS,
           SHIFT,
           ROTATION,

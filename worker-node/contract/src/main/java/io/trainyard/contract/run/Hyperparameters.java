@@ -116,6 +116,11 @@ public record Hyperparameters(
     return HyperparameterValidation.valueOf(this, HyperparameterCatalog.TREES).orElse(false);
   }
 
+  /** Whether adapters in the encoder learn together with the network. */
+  public boolean fineTunes() {
+    return HyperparameterValidation.valueOf(this, HyperparameterCatalog.FINE_TUNE).orElse(false);
+  }
+
   /** A copy with another number of epochs. */
   public Hyperparameters withEpochs(int other) {
     return new Hyperparameters(other, batchSize, learningRate, seed, additional);

@@ -266,6 +266,11 @@ public record RunResult(
     return findings.stream().anyMatch(RunResult::deniesTrees);
   }
 
+  /** Whether the run was to fine-tune, and has stored the model with the frozen encoder instead. */
+  public boolean keptFrozenEncoder() {
+    return findings.stream().anyMatch(Finding::rejectsFineTuning);
+  }
+
   private static boolean deniesTrees(Finding finding) {
     return finding.code().equals(FindingCode.WITHOUT_TREES.name());
   }
@@ -279,7 +284,9 @@ public record RunResult(
         List.of(),
         testErrors == null ? null : testErrors.withoutPoints(),
         estimate,
-        findings.stream().filter(RunResult::deniesTrees).toList(),
+        findings.stream()
+            .filter(finding -> deniesTrees(finding) || finding.rejectsFineTuning())
+            .toList(),
         answersId,
         computers);
   }
@@ -287,6 +294,19 @@ public record RunResult(
   public RunResult withAssessment(Assessment assessment) {
     return with(
         confusion, testErrors, assessment.estimate(), assessment.findings(), answersId, computers);
+  }
+
+  /** Adds the estimate for a stored threshold. */
+  public RunResult withThreshold(Estimate measured) {
+    return estimate == null
+        ? this
+        : with(
+            confusion,
+            testErrors,
+            estimate.withThreshold(measured),
+            findings,
+            answersId,
+            computers);
   }
 
   public RunResult withAnswers(@Nullable String blobId) {

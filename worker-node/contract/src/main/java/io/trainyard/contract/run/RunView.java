@@ -306,4 +306,9 @@ public record RunView(
   public boolean hasTrees() {
     return hyperparameters.trees() && (result == null || !result.lacksTrees());
   }
+
+  /** Whether its encoder is fine-tuned, or is to be. */
+  public boolean hasAdapters() {
+    return hyperparameters.fineTunes() && (result == null || !result.keptFrozenEncoder());
+  }
 }

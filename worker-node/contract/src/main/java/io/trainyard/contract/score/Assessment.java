@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the network and each kind of trees alone; empty for a model without trees
  * @param forecasts some series of a forecast to draw, the largest first
  * @param series those that the backtests of a forecast have judged, the worst first
+ * @param atThreshold all this for the stored threshold; only in REST answers, and if there is one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -44,7 +45,8 @@ public record Assessment(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberScore> members,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForecastChart> forecasts,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SeriesScore> series) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SeriesScore> series,
+    @Nullable Assessment atThreshold) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -63,6 +65,40 @@ public record Assessment(
     members = members == null ? List.of() : List.copyOf(members);
     forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
     series = series == null ? List.of() : List.copyOf(series);
+  }
+
+  /** An assessment of a model without a stored threshold. */
+  public Assessment(
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      List<ClassFigures> classes,
+      @Nullable ThresholdCurve curve,
+      List<NumberErrors.Point> points,
+      List<ColumnImportance> importance,
+      ItemPage mistakes,
+      ItemPage doubtfulLabels,
+      List<String> columns,
+      @Nullable String verdict,
+      List<ConfusionCell> confusion,
+      List<MemberScore> members,
+      List<ForecastChart> forecasts,
+      List<SeriesScore> series) {
+    this(
+        estimate,
+        findings,
+        classes,
+        curve,
+        points,
+        importance,
+        mistakes,
+        doubtfulLabels,
+        columns,
+        verdict,
+        confusion,
+        members,
+        forecasts,
+        series,
+        null);
   }
 
   /** An assessment without the figures of single series. */
@@ -184,6 +220,31 @@ public record Assessment(
     return !confusion.isEmpty() && confusion.stream().allMatch(cell -> cell.fits(classes.size()))
         ? Optional.of(ConfusionCell.matrix(confusion, classes.size()))
         : Optional.empty();
+  }
+
+  /** The other changes drop it. */
+  public Assessment withThreshold(Assessment measured) {
+    return new Assessment(
+        estimate,
+        findings,
+        classes,
+        curve,
+        points,
+        importance,
+        mistakes,
+        doubtfulLabels,
+        columns,
+        verdict,
+        confusion,
+        members,
+        forecasts,
+        series,
+        measured);
+  }
+
+  /** As the model answers now: the one to show. */
+  public Assessment current() {
+    return atThreshold == null ? this : atThreshold;
   }
 
   public Assessment withFindings(List<Finding> found) {

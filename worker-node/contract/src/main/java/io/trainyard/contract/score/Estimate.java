@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param changed only if the model scores better on its changed dataset than can be promised. The
  *     items, the RMSE and R² are those of this score
  * @param rare only if one class is rare, and the answers are clearly better than chance
+ * @param sums only for a skewed amount. The baseline of expected values guesses the mean
+ * @param atThreshold only for a run or model with a stored threshold. The other fields are those
+ *     without it, by which runs are ranked
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -42,7 +45,9 @@ public record Estimate(
     @Nullable ForecastSpan span,
     @Nullable TagRates tags,
     @Nullable ChangedScore changed,
-    @Nullable RareClass rare) {
+    @Nullable RareClass rare,
+    @Nullable Sums sums,
+    @Nullable Estimate atThreshold) {
 
   public Estimate {
     if (metric == null
@@ -51,6 +56,24 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that is not of a skewed amount. */
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2,
+      @Nullable ForecastSpan span,
+      @Nullable TagRates tags,
+      @Nullable ChangedScore changed,
+      @Nullable RareClass rare) {
+    this(
+        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, rare, null, null);
   }
 
   /** An estimate that no change of the data has flattered. */
@@ -97,12 +120,67 @@ public record Estimate(
 
   public Estimate withTags(@Nullable TagRates rates) {
     return new Estimate(
-        metric, value, low, high, baseline, items, rmse, r2, span, rates, changed, rare);
+        metric,
+        value,
+        low,
+        high,
+        baseline,
+        items,
+        rmse,
+        r2,
+        span,
+        rates,
+        changed,
+        rare,
+        sums,
+        atThreshold);
   }
 
   public Estimate withRare(@Nullable RareClass found) {
     return new Estimate(
-        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, found);
+        metric,
+        value,
+        low,
+        high,
+        baseline,
+        items,
+        rmse,
+        r2,
+        span,
+        tags,
+        changed,
+        found,
+        sums,
+        atThreshold);
+  }
+
+  public Estimate withSums(@Nullable Sums found) {
+    return new Estimate(
+        metric,
+        value,
+        low,
+        high,
+        baseline,
+        items,
+        rmse,
+        r2,
+        span,
+        tags,
+        changed,
+        rare,
+        found,
+        atThreshold);
+  }
+
+  public Estimate withThreshold(Estimate measured) {
+    return new Estimate(
+        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, rare, sums,
+        measured);
+  }
+
+  /** As the model answers now: the one to show. */
+  public Estimate current() {
+    return atThreshold == null ? this : atThreshold;
   }
 
   /** Promises only what the cautious estimate does, and keeps this score as the changed one. */
@@ -220,11 +298,12 @@ public record Estimate(
   }
 
   /**
-   * Whether even the bad end of the interval is better than guessing. A forecast may also have
-   * shown it side by side with its baseline, and a classifier by finding a rare class.
+   * Whether even the bad end of the interval is better than guessing. A forecast or an amount may
+   * also have shown it side by side with its baseline, and a classifier by finding a rare class.
    */
   public boolean beatsBaseline() {
     if (rare != null
+        || (sums != null && sums.beatsGuessing())
         || (span != null && span.details() != null && span.details().clearlyBetter())) {
       return true;
     }

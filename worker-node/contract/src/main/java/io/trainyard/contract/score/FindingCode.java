@@ -62,7 +62,20 @@ public enum FindingCode {
   /** The ranges leave out the backtests around a shock (first time, last time). */
   FORECAST_SHOCK,
   /** (the rare one of two classes, its items, of which are found without a threshold). */
-  THRESHOLD_WOULD_HELP;
+  THRESHOLD_WOULD_HELP,
+  /** Typical values add up to too little (by so many percent). */
+  SUMS_FALL_SHORT,
+  /** (items). */
+  FINE_TUNING_WOULD_HELP,
+  /**
+   * (compared items, score with fine-tuning, score without, 0 for accuracy or 1 for F1 or 2 for
+   * error, 1 if the gain is beyond noise).
+   */
+  FINE_TUNING_HELPED,
+  /** The run has stored the model with the frozen encoder (the same values). */
+  FINE_TUNING_NO_BETTER,
+  /** The same, because too few items could be compared (their number). */
+  FINE_TUNING_UNPROVEN;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -9,11 +9,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recall the share of its items that are found
  * @param precision the share of the answers with this class that are right; 0 without any
- * @param threshold the proposed one, at which these figures hold; null if they hold without one
+ * @param threshold the proposed one, at which these figures hold; null if they hold as the model
+ *     answers now
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RareClass(String name, double recall, double precision, @Nullable Double threshold) {
   public RareClass {
     Objects.requireNonNull(name);
+  }
+
+  /** As a model with these figures of the class answers. */
+  public static RareClass of(ClassFigures figures) {
+    return new RareClass(
+        figures.name(),
+        Objects.requireNonNullElse(figures.recall(), 0.0),
+        Objects.requireNonNullElse(figures.precision(), 0.0),
+        null);
+  }
+
+  /**
+   * Whether the model now finds fewer than half of the cases. Only then is a threshold proposed.
+   */
+  public boolean mostlyMissed() {
+    return threshold != null || recall < 0.5;
   }
 }

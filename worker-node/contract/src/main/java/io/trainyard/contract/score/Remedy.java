@@ -1,24 +1,31 @@
 package io.trainyard.contract.score;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.TaskRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * What to do about a finding, as a command or as the request behind a button.
  *
- * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code inspect}
- *     its mistakes, {@code add-data}, {@code leave-out} columns, store a {@code threshold}, or
- *     {@code none} if the text says all. A newer node may send another one
+ * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code
+ *     fine-tune} its encoder in a new one, {@code inspect} its mistakes, {@code add-data}, {@code
+ *     leave-out} columns, store a {@code threshold}, or {@code none} if the text says all. A newer
+ *     node may send another one
  * @param request the body for the route that continues, clones or submits a run, or stores a
  *     threshold; else empty
  */
@@ -27,6 +34,7 @@ public record Remedy(String action, Map<String, Object> request) {
   public static final String CONTINUE = "continue";
   public static final String CLONE = "clone";
   public static final String TRAIN = "train";
+  public static final String FINE_TUNE = "fine-tune";
   public static final String INSPECT = "inspect";
   public static final String ADD_DATA = "add-data";
   public static final String LEAVE_OUT = "leave-out";
@@ -60,6 +68,21 @@ public record Remedy(String action, Map<String, Object> request) {
     return trainWith(Map.of("dataset", prefix, "encoder", encoder));
   }
 
+  /**
+   * A new run that fine-tunes the encoder of a run with these settings, and answers in the same
+   * way.
+   */
+  public static Remedy fineTune(String datasetId, Hyperparameters frozen) {
+    Map<String, Object> request = new HashMap<>(frozen.additional());
+    request
+        .keySet()
+        .retainAll(
+            Set.of(HyperparameterCatalog.ANSWER.key(), HyperparameterCatalog.CLASS_WEIGHTS.key()));
+    request.putAll(trainWithEncoder(datasetId, Encoder.of(frozen).orElseThrow().key()).request);
+    request.put(HyperparameterCatalog.FINE_TUNE.key(), true);
+    return new Remedy(FINE_TUNE, request);
+  }
+
   public static Remedy inspect() {
     return new Remedy(INSPECT, Map.of());
   }
@@ -86,7 +109,10 @@ public record Remedy(String action, Map<String, Object> request) {
         switch (action) {
           case CONTINUE -> "trainyard continue " + run + options(" --%s %s");
           case CLONE -> "trainyard clone " + run + options(" --set %s=%s");
-          case TRAIN -> "trainyard train" + options(" --%s %s");
+
+          case TRAIN, FINE_TUNE ->
+              "trainyard train"
+                  + request.entrySet().stream().map(Remedy::option).collect(Collectors.joining());
           case THRESHOLD -> "trainyard model threshold " + run + options(" %2$s");
           case INSPECT -> "trainyard report " + run;
           case ADD_DATA -> "trainyard train LARGER_FILE_OR_FOLDER";
@@ -105,13 +131,22 @@ public record Remedy(String action, Map<String, Object> request) {
   }
 
   public Optional<TaskRequest> trainRequest() {
-    return action.equals(TRAIN) ? Optional.of(requestAs(TaskRequest.class)) : Optional.empty();
+    return action.equals(TRAIN) || action.equals(FINE_TUNE)
+        ? Optional.of(requestAs(TaskRequest.class))
+        : Optional.empty();
   }
 
   private String options(String format) {
     return request.entrySet().stream()
         .map(field -> format.formatted(shellWord(field.getKey()), shellWord(field.getValue())))
         .collect(Collectors.joining());
+  }
+
+  private static String option(Map.Entry<String, Object> field) {
+    String name = shellWord(field.getKey()).replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    return " --"
+        + name
+        + (Boolean.TRUE.equals(field.getValue()) ? "" : " " + shellWord(field.getValue()));
   }
 
   /** Users paste the command into a shell, and an imported run can say anything. */

@@ -111,7 +111,7 @@ class HyperparameterCatalogTest {
     assertRefused(
         "{\"dropuot\":0.5}",
         "There is no field \"dropuot\"; the fields are dataset, epochs, batchSize, learningRate,"
-            + " seed, workers, name, tags, priority, encoder, recipe,");
+            + " seed, workers, name, tags, priority, encoder, fineTune, recipe,");
   }
 
   private static void assertRefused(String json, String detail) {

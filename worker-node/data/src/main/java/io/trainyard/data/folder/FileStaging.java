@@ -8,6 +8,8 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.copies.NearCopies;
+import io.trainyard.data.copies.Sketcher;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
@@ -44,10 +46,7 @@ import java.util.stream.LongStream;
 import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stages the items of labelled files, whatever they contain, and splits them. Equal items are
- * copies. Not thread-safe.
- */
+/** Stages the items of labelled files, whatever they contain, and splits them. Not thread-safe. */
 public final class FileStaging {
   private static final int MAX_NAMED = 3;
   private static final int MIN_GROUPS = 3;
@@ -183,8 +182,10 @@ public final class FileStaging {
    * Call it once, after the last item. Throws INVALID_DATASET if nothing can be learned.
    *
    * @param cells the names of those in the origins
+   * @param sketcher null if only equal items are copies
    */
-  public SplitItems split(int contentBytes, List<String> cells) throws IOException {
+  public SplitItems split(int contentBytes, List<String> cells, @Nullable Sketcher sketcher)
+      throws IOException {
     notes.addAll(0, DatasetCheck.check(staging, labelKind() != LabelKind.CLASSES));
     StagedPool pool =
         staging.pool(
@@ -192,7 +193,7 @@ public final class FileStaging {
             numberName != null,
             tags == null ? null : tags.ofItems());
     SplitChoice splits = new SplitChoice(pool, staging.holdOut());
-    Arrangement arrangement = arrange(splits, cells);
+    Arrangement arrangement = arrange(splits, cells, sketcher);
     if (numberName != null) {
       numberLabel = StagedNumberLabels.fit(numberName, pool, arrangement.splits(), notes);
     }
@@ -208,7 +209,8 @@ public final class FileStaging {
     return tags == null ? null : tags.label();
   }
 
-  private Arrangement arrange(SplitChoice splits, List<String> cells) throws IOException {
+  private Arrangement arrange(SplitChoice splits, List<String> cells, @Nullable Sketcher sketcher)
+      throws IOException {
     StagedPool pool = splits.pool();
     int[] related =
         Groups.byKey(groups.values().stream().flatMapToLong(LongStream.Builder::build).toArray());
@@ -220,7 +222,7 @@ public final class FileStaging {
       }
       Groups.tested(pool, related, groupColumn).ifPresent(warnings::add);
     }
-    int[] all = DuplicateItems.joinedWith(splits, related, warnings);
+    int[] all = withCopies(splits, related, sketcher);
     SplitAssignment drawn = splits.atRandom(all);
     if (!Groups.areSingle(related) && labelKind() == LabelKind.CLASSES) {
       DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);
@@ -232,6 +234,16 @@ public final class FileStaging {
         pool.origins(),
         cells,
         warnings);
+  }
+
+  private int[] withCopies(SplitChoice splits, int[] related, @Nullable Sketcher sketcher)
+      throws IOException {
+    DuplicateItems equal = DuplicateItems.find(splits.pool(), "");
+    int[] known = equal.joinedWith(related, splits.holdOut(), warnings);
+    return sketcher == null
+        ? known
+        : new NearCopies(splits.pool(), sketcher)
+            .joinedWith(known, equal.groups(), splits.holdOut(), warnings);
   }
 
   public ParsedDataset toDataset(

@@ -16,6 +16,7 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
@@ -41,14 +42,15 @@ public record NewerHistory(List<Series> series, List<String> notes) {
    * Reads the series of a table. Each goes on from the model's own history if that reaches its
    * first row, so new rows are enough. An empty file stands for the model's history.
    */
-  public static NewerHistory read(ForecastPreparation model, DatasetFile file, Path scratch)
+  public static NewerHistory read(
+      ForecastPreparation model, DatasetFile file, Path scratch, DateOrder dates)
       throws IOException {
     List<Series> own = model.history().stream().map(Series::of).toList();
     if (Files.size(file.path()) == 0) {
       return checked(model, own, List.of());
     }
     try (ProfiledTable table = TableForms.open(model, file, scratch)) {
-      Observations rows = Observations.read(table, layout(model.source(), table));
+      Observations rows = Observations.read(table, layout(model.source(), table, dates));
       if (rows.rows() == 0) {
         String example = model.step().text(own.get(0).end());
         throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_TIMES, file.name(), example);
@@ -106,7 +108,8 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     return notes;
   }
 
-  private static Observations.Layout layout(ForecastSource source, ProfiledTable table) {
+  private static Observations.Layout layout(
+      ForecastSource source, ProfiledTable table, DateOrder dates) {
     ListingColumns columns = new ListingColumns(table.layout(), table.profiles());
     Function<String, TableColumn> needed =
         name -> find(table, name).map(columns::column).orElseThrow(() -> missing(table, name));
@@ -117,7 +120,8 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     return new Observations.Layout(
         ForecastColumns.times(
             time,
-            ColumnDetection.syntaxIn(table.profiles(), time.get(0).index(), source.timeFormat())),
+            ColumnDetection.syntaxIn(
+                table.profiles(), time.get(0).index(), dates.applyTo(source.timeFormat()))),
         source.idColumns().stream().map(needed).map(TableColumn::index).toList(),
         label(source, table, needed),
         source.inputs().stream()

@@ -139,6 +139,15 @@ public final class Batch {
     items++;
   }
 
+  /** Adds other numbers in place of those of a chunk's item, with its label. */
+  void add(float[] numbers, Chunk labelled, int index) {
+    for (int i = 0; i < featureOrder.length; i++) {
+      features[items * featureOrder.length + i] = numbers[featureOrder[i]];
+    }
+    addLabel(labelled, index);
+    items++;
+  }
+
   public int items() {
     return items;
   }

@@ -32,9 +32,14 @@ final class ChunkFile implements AutoCloseable {
   }
 
   void addTo(Batch batch, int item) throws IOException {
+    batch.add(read(item), 0);
+  }
+
+  /** A chunk of this item alone, which is valid until the next call. */
+  Chunk read(int item) throws IOException {
     seek(item);
     file.readFully(current.raw());
-    batch.add(current, 0);
+    return current;
   }
 
   private void seek(int item) throws IOException {

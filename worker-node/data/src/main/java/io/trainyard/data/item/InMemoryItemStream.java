@@ -29,6 +29,24 @@ final class InMemoryItemStream implements ItemStream {
     return new InMemoryItemStream(items, adder, position -> order[position]);
   }
 
+  /**
+   * Shuffles so that an item has the same place in its batch in every epoch. A worker that learns
+   * the same part of each batch then meets the same items again.
+   */
+  static ItemStream shuffledByPlace(
+      int items, ObjIntConsumer<Batch> adder, long seed, int epoch, int batchSize) {
+    int[] order = IntStream.range(0, items).toArray();
+    Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed)));
+    SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, epoch));
+    for (int at = items - 1; at >= batchSize; at--) {
+      int other = at - batchSize * random.nextInt(at / batchSize + 1);
+      int item = order[at];
+      order[at] = order[other];
+      order[other] = item;
+    }
+    return new InMemoryItemStream(items, adder, position -> order[position]);
+  }
+
   @Override
   public boolean next(Batch batch) {
     batch.clear();

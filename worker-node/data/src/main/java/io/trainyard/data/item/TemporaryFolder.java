@@ -16,8 +16,7 @@ import java.nio.file.Path;
 public record TemporaryFolder(Path folder, long reserveBytes) implements TemporaryFiles {
   @Override
   public RandomAccessFile create(long bytes) throws IOException {
-    Files.createDirectories(folder);
-    long free = Files.getFileStore(folder).getUsableSpace();
+    long free = freeBytes();
     if (free - bytes < reserveBytes) {
       throw new IOException("only " + free / 1_000_000 + " MB are free on the disk of " + folder);
     }
@@ -28,6 +27,10 @@ public record TemporaryFolder(Path folder, long reserveBytes) implements Tempora
       PatientFiles.delete(name);
       throw e;
     }
+  }
+
+  public long freeBytes() throws IOException {
+    return Files.getFileStore(Files.createDirectories(folder)).getUsableSpace();
   }
 
   private static RandomAccessFile withoutName(Path name) throws IOException {

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 public interface ItemPreparer {
   /** How the model's items are made; null if it takes only their numbers. */
   @Nullable Preparation preparation();
+
+  /** The same for items whose dates have this order. */
+  default ItemPreparer reading(DateOrder dates) {
+    return this;
+  }
 
   /** Throws INVALID_ITEM if the model needs another kind of item, such as a picture for a row. */
   void checkKind(Class<? extends Item> kind);

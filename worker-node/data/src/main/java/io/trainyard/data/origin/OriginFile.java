@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A temporary file of origins, in pages. One thread writes; after {@link #finish}, any thread may
@@ -72,6 +73,16 @@ public final class OriginFile implements Closeable {
       number--;
     }
     return page(number).get((int) (item - pages.get(number).firstItem()));
+  }
+
+  /** The files of all items, in their order. */
+  public List<String> files() throws IOException {
+    List<String> files = new ArrayList<>();
+    for (int number = 0; number < pages.size(); number++) {
+      OriginPage read = page(number);
+      IntStream.range(0, read.items()).forEach(item -> files.add(read.get(item).file()));
+    }
+    return files;
   }
 
   @Override

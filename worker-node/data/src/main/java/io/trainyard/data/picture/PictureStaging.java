@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.copies.PictureSketcher;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
@@ -133,7 +134,9 @@ final class PictureStaging {
         options.grey()
             ? ItemShape.of(used.rows(), used.columns())
             : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
-    SplitItems staged = files.split(shape.size(), List.of());
+    SplitItems staged =
+        files.split(
+            shape.size(), List.of(), new PictureSketcher(shape, coloured && !options.grey()));
     Function<StagedItems, IndexedItems> items = some -> stored(some, shape);
     return files.toDataset(
         staged,

@@ -3,6 +3,7 @@ package io.trainyard.data.recording;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.contract.dataset.SeriesSource.Windows;
@@ -139,7 +140,7 @@ public final class NewRecordings {
   private String label(Track track, int from, int to) {
     String last = track.labelAt(to - 1);
     boolean one = IntStream.range(from, to).allMatch(step -> track.labelAt(step).equals(last));
-    return one || model.numberLabel() != null ? last : "";
+    return one || LabelKind.of(model) == LabelKind.NUMBER ? last : "";
   }
 
   private Found found(Recording recording, boolean window) {

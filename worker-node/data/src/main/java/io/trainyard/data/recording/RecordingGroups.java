@@ -77,7 +77,8 @@ final class RecordingGroups {
                 .mapToLong(one -> byPerson && one.person() != 0 ? one.person() : one.block())
                 .toArray());
     List<DataWarning> warnings = new ArrayList<>(byPerson ? personWarnings(pool, all) : List.of());
-    int[] groups = DuplicateItems.joinedWith(choice, related, warnings);
+    int[] groups =
+        DuplicateItems.find(choice.pool(), "").joinedWith(related, choice.holdOut(), warnings);
     boolean byTime = choice.holdOut().kind() == SplitKind.TIME;
     SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
     if (byTime) {

@@ -2,9 +2,9 @@ package io.trainyard.data.recording;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.kind.DataKind;
@@ -65,11 +65,10 @@ final class RecordingSamples {
     for (int index = 0; index < labels.length; index++) {
       labels[index] = items.labelValues(index)[0];
     }
-    NumberLabel number = preparation.numberLabel();
+    LabelType type = LabelType.of(preparation, classes);
     List<ItemSample> samples = new ArrayList<>();
     for (int index : choose(labels, classes.size())) {
-      String label =
-          number == null ? classes.get((int) labels[index]) : number.textOf(labels[index]);
+      String label = type.text(items.labelValues(index));
       ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
       items.read(index, item);
       float[] values = new StoredItem(items.itemShape(), item.flip(), List.of()).floats();

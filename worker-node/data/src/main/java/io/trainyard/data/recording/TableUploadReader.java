@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
@@ -104,7 +103,7 @@ public final class TableUploadReader implements DataReader {
     }
     ParsedDataset rows = TableDatasetReader.read(table, upload);
     String number =
-        NumberLabel.of(rows.preparation()) == null ? null : rows.balance().names().get(0);
+        LabelKind.of(rows.preparation()) == LabelKind.NUMBER ? rows.balance().names().get(0) : null;
     Optional<DataWarning> hint = TableForms.hint(head, upload, number);
     return hint.or(
             () ->

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.copies.SoundSketcher;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.origin.ItemOrigin;
@@ -90,7 +91,8 @@ final class ClipStaging {
     files.notes().addAll(notes());
     files.warnings().addAll(groups.warnings(pieces));
     SplitItems staged =
-        files.split(length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of());
+        files.split(
+            length * Float.BYTES, cut > 0 ? List.of("from", "to") : List.of(), new SoundSketcher());
     return files.toDataset(
         staged,
         DatasetKind.SOUND.key(),

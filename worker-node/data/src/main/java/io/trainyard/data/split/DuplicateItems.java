@@ -49,17 +49,17 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
   }
 
   /** Joins groups of related items that have equal ones, and adds the warnings about those. */
-  public static int[] joinedWith(SplitChoice choice, int[] related, List<DataWarning> warnings)
+  public int[] joinedWith(int[] related, HoldOut holdOut, List<DataWarning> warnings)
       throws IOException {
-    DuplicateItems equal = find(choice.pool(), "");
-    ImportNote copies = equal.noteFor(choice.holdOut());
-    warnings.addAll(equal.warnings(copies, items -> 0));
+
+    ImportNote copies = noteFor(holdOut);
+    warnings.addAll(warnings(copies, items -> 0));
     if (copies != ImportNote.EQUAL_ITEMS) {
       return related;
     }
     return Groups.areSingle(related)
-        ? Groups.joined(related, equal.groups())
-        : Groups.joinedUnlessChained(related, equal.groups());
+        ? Groups.joined(related, groups)
+        : Groups.joinedUnlessChained(related, groups);
   }
 
   /** Whether enough items differ that all splits can have their own. */
@@ -103,7 +103,8 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
         : ImportNote.EQUAL_ITEMS;
   }
 
-  private Optional<DataWarning> warning(
+  /** Counts the concerned items of a range, and names the first with the first of its group. */
+  public Optional<DataWarning> warning(
       ImportNote note, int from, int to, IntPredicate concerned, IntUnaryOperator harmless)
       throws IOException {
     long count = IntStream.range(from, to).filter(concerned).count();
@@ -118,8 +119,8 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
 
   private static Map<String, String> options(ImportNote note) {
     return switch (note) {
-      case EQUAL_ITEMS -> Map.of("split", SplitKind.RANDOM.word());
-      case EQUAL_ITEMS_APART -> Map.of("split", "");
+      case EQUAL_ITEMS, NEAR_COPIES -> Map.of("split", SplitKind.RANDOM.word());
+      case EQUAL_ITEMS_APART, NEAR_COPIES_APART -> Map.of("split", "");
       default -> Map.of();
     };
   }

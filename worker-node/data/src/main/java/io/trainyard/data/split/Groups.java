@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Groups of items as an array that names, for each item, the first item of its group. */
@@ -50,11 +51,18 @@ public final class Groups {
 
   /** Items are a group if a chain of groups of either kind connects them. */
   public static int[] joined(int[] some, int[] others) {
-    int[] groups = some.clone();
-    for (int item = 0; item < groups.length; item++) {
-      int one = root(groups, item);
-      int other = root(groups, others[item]);
-      groups[Math.max(one, other)] = Math.min(one, other);
+    return linked(some.length, item -> IntStream.of(some[item], others[item]));
+  }
+
+  /** Items are a group if a chain of links connects them. */
+  public static int[] linked(int items, IntFunction<IntStream> linksOf) {
+    int[] groups = single(items);
+    for (int item = 0; item < items; item++) {
+      for (int link : linksOf.apply(item).toArray()) {
+        int own = root(groups, item);
+        int other = root(groups, link);
+        groups[Math.max(own, other)] = Math.min(own, other);
+      }
     }
     Arrays.setAll(groups, item -> root(groups, item));
     return groups;

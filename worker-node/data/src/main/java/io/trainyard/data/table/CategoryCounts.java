@@ -8,6 +8,7 @@ import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /** Counts the cells of a category in the training rows, and chooses its inputs. Not thread-safe. */
 final class CategoryCounts {
@@ -16,6 +17,10 @@ final class CategoryCounts {
 
   /** Values that so many rows have need no parts. */
   private static final int WELL_KNOWN = 5;
+
+  /** If one of these is a value, an empty cell in new rows stands for it. */
+  private static final Set<String> EMPTIED_BY_PANDAS =
+      Set.of("None", "NA", "N/A", "n/a", "null", "NULL");
 
   private final TableColumn column;
   private final Form form;
@@ -72,7 +77,10 @@ final class CategoryCounts {
     if (learnsFromGaps && !values.contains("")) {
       values.add("");
     }
-    String fill = learnsFromGaps ? "" : values.get(0);
+    String fill =
+        learnsFromGaps
+            ? ""
+            : values.stream().filter(EMPTIED_BY_PANDAS::contains).findFirst().orElse(values.get(0));
     return new CategoryInput(
         column.name(), values, fill, List.of(), example, chosen, rare ? true : null);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.column.WordSurvey;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -61,7 +62,12 @@ record CategoryValues(int most, int mostIfAll) {
             .boxed()
             .sorted(Comparator.comparingLong(word -> -counts[word]))
             .toList();
-    long taken = Math.max(usual, frequent(counts));
+    int frequent = frequent(counts);
+    // Where most words are frequent, the others are rare only by chance, and new rows have them as
+    // often.
+    boolean all =
+        seen.size() <= most && Shares.isHalfOrMore(frequent, seen.size()) && seen.size() > USUAL;
+    long taken = all ? seen.size() : Math.max(usual, frequent);
     return seen.isEmpty()
         ? words.subList(0, 1)
         : seen.stream().limit(taken).map(words::get).toList();

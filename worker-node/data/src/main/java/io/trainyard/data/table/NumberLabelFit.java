@@ -37,7 +37,9 @@ final class NumberLabelFit {
 
   /** Replaces each wild value with the nearest other one. */
   private static double[] tamed(double[] sorted) {
-    int cut = Math.max(1, sorted.length / TRIMMED);
+    // Among many zeros, a hundredth of all values would be a large part of the others.
+    int cut =
+        (int) Math.max(1, Arrays.stream(sorted).filter(value -> value != 0).count() / TRIMMED);
     double low = sorted[cut];
     double high = sorted[sorted.length - 1 - cut];
     if (low >= high) {

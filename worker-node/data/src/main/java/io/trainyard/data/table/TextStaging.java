@@ -57,7 +57,7 @@ public final class TextStaging {
   public ParsedDataset toDataset() throws IOException {
     Optional.ofNullable(firstDoubt).ifPresent(files.notes()::add);
     files.notes().addAll(texts.warnings());
-    SplitItems staged = files.split(texts.bytes(), List.of());
+    SplitItems staged = files.split(texts.bytes(), List.of(), null);
     TagLabel tags = files.tagLabel();
     String label = tags != null ? tags.column() : files.numberLabel() == null ? CLASS : "number";
     TablePreparation preparation =

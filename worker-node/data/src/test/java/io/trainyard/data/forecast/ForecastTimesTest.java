@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -128,7 +129,11 @@ class ForecastTimesTest extends ForecastFixture {
 
     for (String newer :
         List.of("Month,Year,n\nJan.,2020,1\nMärz,2020,3\n", "date,n\n2020-03-01,3\n")) {
-      assertThat(NewerHistory.read(model, file(newer), folder).series().get(0).values())
+      assertThat(
+              NewerHistory.read(model, file(newer), folder, DateOrder.AS_TRAINED)
+                  .series()
+                  .get(0)
+                  .values())
           .hasSize(123);
     }
     assertThat(model(table, "horizon=3", "idColumn=month").history()).hasSize(12);

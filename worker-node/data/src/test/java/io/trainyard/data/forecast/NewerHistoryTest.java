@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class NewerHistoryTest extends ForecastFixture {
   private NewerHistory newer(ForecastPreparation model, String table) throws IOException {
-    return NewerHistory.read(model, file(table), folder);
+    return NewerHistory.read(model, file(table), folder, DateOrder.AS_TRAINED);
   }
 
   private static String withPrices(int days, int planned) {

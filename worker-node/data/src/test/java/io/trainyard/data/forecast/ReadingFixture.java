@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.forecast.SeriesReading;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
@@ -66,6 +67,7 @@ abstract class ReadingFixture extends ForecastFixture {
 
   NewerHistory newer(ForecastPreparation model, String table) throws IOException {
     byte[] stored = Json.bytes(model);
-    return NewerHistory.read(Json.read(stored, ForecastPreparation.class), file(table), folder);
+    return NewerHistory.read(
+        Json.read(stored, ForecastPreparation.class), file(table), folder, DateOrder.AS_TRAINED);
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Assesses a model after its training. Blocking; uses the networks, so it runs on their thread. */
 public final class Assessor {
 
-  private static final int MOST_WORST = 100;
+  static final int MOST_WORST = 100;
 
   /** A tenth of the most held-out answers. */
   private static final int MOST_DOUBTFUL = 2000;
@@ -45,7 +45,7 @@ public final class Assessor {
         : Optional.of(
             new Result(
                 explain(training, networks, heldOut, evidence.get(), curve, changes),
-                ModelAnswers.of(training, evidence.get())));
+                ModelAnswers.of(training.job(), evidence.get().answers())));
   }
 
   private static Assessment explain(

@@ -5,10 +5,12 @@ import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.targets.Position;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * Turns held-out answers into an estimate, whose confidence interval is that of their effective
@@ -77,6 +79,20 @@ record Estimator(Function<Position, Integer> groupOf, Judge judge) {
     double caution = 1 + 4 * (1 - 1 / size) / groups.size();
     return Math.min(
         answers.size(), Math.max(answers.size() / size, answers.size() / designEffect / caution));
+  }
+
+  /**
+   * As many answers as count as independent, spread over the groups, for tests that know no groups.
+   */
+  List<JudgedAnswer> thinned(List<JudgedAnswer> answers) {
+    List<JudgedAnswer> sorted =
+        answers.stream()
+            .sorted(Comparator.comparing(answer -> groupOf.apply(answer.position())))
+            .toList();
+    long count = Math.round(independentItems(answers));
+    return LongStream.range(0, count)
+        .mapToObj(at -> sorted.get((int) (at * sorted.size() / count)))
+        .toList();
   }
 
   private static double square(double value) {

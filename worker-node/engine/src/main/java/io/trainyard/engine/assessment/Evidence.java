@@ -29,12 +29,13 @@ record Evidence(
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
   static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
-    return chosen(training, all, gain).map(found -> found.withRareClass(training));
+    return chosen(training, all, gain).map(found -> found.withDetails(training));
   }
 
-  private Evidence withRareClass(FinishedTraining training) {
+  private Evidence withDetails(FinishedTraining training) {
     RareClass rare = training.judge().rareClass(answers, training::groupOf);
-    return new Evidence(estimate.withRare(rare), answers, estimator);
+    return new Evidence(
+        estimate.withRare(rare).withSums(training.judge().sums(answers)), answers, estimator);
   }
 
   private static Optional<Evidence> chosen(
@@ -81,9 +82,14 @@ record Evidence(
                 split -> job.split(split).items(),
                 heldOut(training),
                 answers.stream().allMatch(one -> job.isApart(one.position().split())))
-            .of(changes);
-    // What flatters the accuracy also flatters the figures of the rare class.
-    return cautious.changed() == null ? cautious.withRare(estimate.rare()) : cautious;
+            .of(changes)
+            .withSums(estimate.sums());
+    // What flatters the accuracy also flatters the figures of the rare class, so only bad ones
+    // stay.
+    RareClass rare = estimate.rare();
+    return cautious.changed() == null || (rare != null && rare.mostlyMissed())
+        ? cautious.withRare(rare)
+        : cautious;
   }
 
   /** The share of wrong answers, or the mean distance, of always guessing. */

@@ -8,10 +8,12 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,6 +52,7 @@ final class Findings {
   private static final double WORTHWHILE_SAVING = 0.08;
 
   private static final double ADVISED_DROPOUT = 0.3;
+  private static final double SHORT_SUM = 0.9;
   private static final double HIGH_RATE = 0.05;
   private static final int FEWEST_ITERATIONS = 50;
 
@@ -83,7 +86,9 @@ final class Findings {
       found.add(
           FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.answers().size()));
     }
+    sumsFallShort().ifPresent(found::add);
     pretrained().ifPresent(found::add);
+
     RareClass rare = evidence.estimate().rare();
     boolean proposes = rare != null && rare.threshold() != null;
     tooFewEpochs().ifPresent(found::add);
@@ -96,8 +101,12 @@ final class Findings {
     overfitting().ifPresent(found::add);
     if (!guesses) {
       judge.labelsConfused(evidence.answers()).ifPresent(found::add);
+      FineTuningFindings.advice(training, errorLeft()).ifPresent(found::add);
     }
-    if (!guesses && found.size() < Finding.MAX_PER_RUN) {
+    // A fine-tuned model is assessed with only some of its training items.
+    if (!guesses
+        && !training.job().hyperparameters().fineTunes()
+        && found.size() < Finding.MAX_PER_RUN) {
       moreData().ifPresent(found::add);
     }
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
@@ -105,7 +114,16 @@ final class Findings {
 
   /** With a rare class, a useful model can be about as accurate as guessing. */
   private boolean onlyGuesses() {
-    return !evidence.estimate().beatsBaseline() && !judge.followsTheLabels(evidence.answers());
+    return !evidence.estimate().beatsBaseline()
+        && !judge.followsTheLabels(
+            new Estimator(training::groupOf, judge).thinned(evidence.answers()));
+  }
+
+  private Optional<Finding> sumsFallShort() {
+    Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.ANSWER.key(), Sums.EXPECTED));
+    return Optional.ofNullable(evidence.estimate().sums())
+        .filter(sums -> !sums.addUp() && sums.share() < SHORT_SUM)
+        .map(sums -> FindingCode.SUMS_FALL_SHORT.with(remedy, 100 - percent(sums.share())));
   }
 
   private Optional<Finding> rateTooHigh() {
@@ -154,7 +172,9 @@ final class Findings {
     if (more < 1 || errorLeft() < GOOD || knowsItsItems) {
       return Optional.empty();
     }
-    double gain = curve.recentGain(training.job().layout().target().guessingLoss());
+    Target target = training.job().layout().target();
+    // Of the deviance of guessing, only a bound is known.
+    double gain = curve.recentGain(target.deviance().isPresent() ? 0 : target.guessingLoss());
     if (gain > 0) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
@@ -177,7 +197,9 @@ final class Findings {
   }
 
   private long iterations() {
-    return training.provenance().epochs() * training.job().iterationsPerEpoch();
+    return training.job().hyperparameters().fineTunes()
+        ? training.provenance().iterations()
+        : training.provenance().epochs() * training.job().iterationsPerEpoch();
   }
 
   /**
@@ -200,7 +222,8 @@ final class Findings {
     if (learnedPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
       settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
     }
-    if (setting(HyperparameterCatalog.DROPOUT) < ADVISED_DROPOUT) {
+    if (setting(HyperparameterCatalog.DROPOUT) < ADVISED_DROPOUT
+        && !training.job().hyperparameters().fineTunes()) {
       settings.put(HyperparameterCatalog.DROPOUT.key(), ADVISED_DROPOUT);
     }
     return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);

@@ -1,7 +1,9 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.MemberScore;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.trees.AddedTrees;
 import io.trainyard.engine.trees.TreeKind;
 import java.util.ArrayList;
@@ -33,9 +35,13 @@ record MemberScores(FinishedTraining training, List<HeldOutAnswer> answers) {
     List<HeldOutAnswer> alone =
         answers.stream().map(all -> all.withMembers(all.members().get(member), List.of())).toList();
     double mean = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
+    Target target = training.job().layout().target();
+    // A member whose sum is too low would look better than the model.
+    Calibration balance =
+        target.deviance().isPresent() ? target.calibrate(alone) : Calibration.NONE;
     return new MemberScore(
         name,
-        training.job().layout().target().evaluate(alone).score().value(),
+        target.evaluate(balance.apply(alone)).score().value(),
         Math.round(100 * mean) / 100.0);
   }
 }

@@ -1,9 +1,11 @@
 package io.trainyard.engine.assessment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.train.TrainingJob;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The held-out answers on which the estimate of a model rests. They are stored, so that a later
@@ -24,21 +27,34 @@ public record ModelAnswers(ScoreMetric metric, List<Answer> answers) {
    * The label and the answer are as {@link JudgedAnswer#labelValues} describes.
    *
    * @param position of the item, counted through the splits; -1 if it has been left out since
+   * @param judged with its probabilities, for thresholds; only for two classes, and from 0.5.0 on
    */
-  public record Answer(int position, int group, List<Double> label, List<Double> answer) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Answer(
+      int position,
+      int group,
+      List<Double> label,
+      List<Double> answer,
+      JudgedAnswer.@Nullable OfClass judged) {
+    public Answer(int position, int group, List<Double> label, List<Double> answer) {
+      this(position, group, label, answer, null);
+    }
+  }
 
-  static ModelAnswers of(FinishedTraining training, Evidence evidence) {
-    ItemGroups groups = training.job().groups();
+  static ModelAnswers of(TrainingJob job, List<JudgedAnswer> judged) {
+    boolean twoClasses = job.layout().target().classes() == 2;
+    ItemGroups groups = job.groups();
     return new ModelAnswers(
-        training.job().layout().target().metric(),
-        evidence.answers().stream()
+        job.layout().target().metric(),
+        judged.stream()
             .map(
                 one ->
                     new Answer(
                         groups.position(one.position().split(), one.position().index()),
-                        training.groupOf(one.position()),
+                        groups.groupOf(one.position().split(), one.position().index()),
                         one.labelValues(),
-                        one.answerValues()))
+                        one.answerValues(),
+                        twoClasses ? (JudgedAnswer.OfClass) one : null))
             .toList());
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Compares two models on the items that both have answered, by the labels of the later one. */
 public final class PairedAnswers {
-  private static final int FEWEST_ITEMS = 20;
+  public static final int FEWEST_ITEMS = 20;
   private static final double ONLY_MISTAKES = 0.8;
 
   /** Deviations of a 95 % interval, widened because each answer also depends on a training. */

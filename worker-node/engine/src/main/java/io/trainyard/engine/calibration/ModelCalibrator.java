@@ -3,6 +3,8 @@ package io.trainyard.engine.calibration;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.familiarity.ColumnRanges;
+import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
@@ -40,9 +42,19 @@ public final class ModelCalibrator {
     TrainedModel measured =
         heldOut.isEmpty() ? model : model.with(measured(model, job, heldOut, step));
     return new NoveltyDetectorFitter(model.provenance(), job, step)
-        .fit()
+        .fit(model.familiarity())
         .map(measured::with)
         .orElse(measured);
+  }
+
+  /**
+   * Gives a model the ranges of this job's columns, which {@link #addTo} keeps if it sees fewer
+   * items.
+   */
+  public static TrainedModel addRanges(TrainedModel model, TrainingJob job, Runnable step)
+      throws IOException {
+    ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, step).ranges();
+    return columns == null ? model : model.with(new NoveltyDetector(columns, null));
   }
 
   private static ModelProvenance measured(

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the items of a training, and summarises them in the way that suits their kind. */
 record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable step) {
@@ -34,9 +35,9 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
   private static final int ROWS_OF_STEP = 1000;
 
   /** Empty if the items cannot be summarised. */
-  Optional<NoveltyDetector> fit() throws IOException {
+  Optional<NoveltyDetector> fit(@Nullable NoveltyDetector known) throws IOException {
     ModelKind kind = model.kind();
-    ColumnRanges columns = kind.columns().isEmpty() ? null : ranges(kind.columns());
+    ColumnRanges columns = known == null ? ranges() : known.columns();
     Optional<ItemView> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
     return columns == null && prototypes == null
@@ -44,7 +45,11 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
         : Optional.of(new NoveltyDetector(columns, prototypes));
   }
 
-  private ColumnRanges ranges(List<InputColumn> columns) throws IOException {
+  @Nullable ColumnRanges ranges() throws IOException {
+    List<InputColumn> columns = model.kind().columns();
+    if (columns.isEmpty()) {
+      return null;
+    }
     ColumnSurvey survey = new ColumnSurvey(columns);
     for (SplitData split :
         Stream.of(Split.values()).filter(one -> !job.isApart(one)).map(job::split).toList()) {

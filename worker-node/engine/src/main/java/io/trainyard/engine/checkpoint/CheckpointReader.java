@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -76,8 +75,8 @@ final class CheckpointReader {
   TrainedModel readForPrediction() throws IOException {
     CheckpointHeader head = head();
     int parameters = parameters(head);
-    if (head.provenance().networkCount() > 1) {
-      return foldsForPrediction(head.provenance(), parameters);
+    if (head.provenance().networkCount() > 1 || head.provenance().adapterParameters() > 0) {
+      return partsForPrediction(head.provenance(), parameters);
     }
     return TrainedModel.forPrediction(
         head.provenance(),
@@ -86,16 +85,15 @@ final class CheckpointReader {
                 into, CheckpointFile.PARAMETERS, begin(CheckpointFile.PARAMETERS, parameters)));
   }
 
-  private TrainedModel foldsForPrediction(ModelProvenance provenance, int parameters)
+  private TrainedModel partsForPrediction(ModelProvenance provenance, int parameters)
       throws IOException {
     if (parameters > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
       throw TrainedModel.tooLargeForPrediction();
     }
     FloatArray all = array(CheckpointFile.PARAMETERS, parameters);
-    AtomicInteger first = new AtomicInteger();
+
     try {
-      return TrainedModel.forPrediction(
-          provenance, into -> into.set(all.slice(first.getAndAdd(into.length()), into.length())));
+      return TrainedModel.ofParameters(provenance, all);
     } finally {
       all.release();
     }

@@ -4,7 +4,9 @@ import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.encoder.EncoderArchitecture.TokenGraph;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.Padding;
 import io.trainyard.engine.graph.TensorType;
+import java.util.List;
 
 /**
  * The transformer of the MiniLM encoders (Wang et al., 2020). Its embedding has the direction of
@@ -14,6 +16,15 @@ final class BertGraph {
   private static final TokenGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
   static final ForTexts MINILM = new ForTexts(6, 256, GRAPH);
   static final ForTexts MULTILINGUAL_MINILM = new ForTexts(12, 128, GRAPH);
+
+  static final List<String> LINEAR_LAYERS =
+      List.of(
+          "attention.self.query",
+          "attention.self.key",
+          "attention.self.value",
+          "attention.output.dense",
+          "intermediate.dense",
+          "output.dense");
 
   /** Fills a row of tokens behind a text's end. */
   static final long PADDING = -1;
@@ -47,13 +58,19 @@ final class BertGraph {
         graph.apply("Mul", graph.apply("Sub", present, graph.number(1)), graph.number(IGNORED));
     String bias = graph.reshape(penalty, 0, 1, 1, -1);
     String inHeads = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
-    String state = firstState(ids, shape);
+    Padding padding = weights.isLearning() ? Padding.of(graph, present) : null;
+    Tokens first = new Tokens(firstState(ids, shape), inHeads, padding);
+    String state = first.unpadded(first.rows());
     for (int layer = 0; weights.has("encoder.layer." + layer + ".output.dense.bias"); layer++) {
-      state = block("encoder.layer." + layer, new Tokens(state, inHeads), bias);
+      state = block("encoder.layer." + layer, new Tokens(state, inHeads, padding), bias);
     }
-    String texts = graph.apply("Reshape", state, graph.concat(0, shape, graph.integers(width)));
+    String texts =
+        graph.apply("Reshape", first.padded(state), graph.concat(0, shape, graph.integers(width)));
     // Not ReduceSum, whose order of additions depends on the number of texts.
-    return graph.reshape(graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts), -1, width);
+    String sums = graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts);
+    graph.withGradient(
+        texts, sums, gradient -> graph.apply("Mul", gradient, graph.reshape(present, 0, -1, 1)));
+    return graph.reshape(sums, -1, width);
   }
 
   private String firstState(String ids, String shape) {

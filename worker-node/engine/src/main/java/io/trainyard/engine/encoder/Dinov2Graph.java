@@ -14,6 +14,20 @@ final class Dinov2Graph {
   /** The side of the square of pixels that makes a token. */
   static final int PATCH = 14;
 
+  static final int BLOCKS = 12;
+
+  /** Those of the trunk, which fine-tuning leaves as they are. */
+  static final int FROZEN_BLOCKS = 8;
+
+  static final List<String> LINEAR_LAYERS =
+      List.of(
+          "attention.attention.query",
+          "attention.attention.key",
+          "attention.attention.value",
+          "attention.output.dense",
+          "mlp.fc1",
+          "mlp.fc2");
+
   static final ForPictures SMALL =
       new ForPictures(
           PATCH,
@@ -47,11 +61,23 @@ final class Dinov2Graph {
 
   /** Takes normalised pictures, channels first. */
   String add(String pictures) {
-    String state = graph.reshape(tokens(pictures), -1, width);
-    for (int layer = 0; hasLayer(layer); layer++) {
+    return tail(trunk(pictures));
+  }
+
+  String trunk(String pictures) {
+    return blocks(tokens(pictures), 0, FROZEN_BLOCKS);
+  }
+
+  String tail(String trunk) {
+    return layers.layerNorm("layernorm", blocks(trunk, FROZEN_BLOCKS, BLOCKS), EPSILON);
+  }
+
+  private String blocks(String input, int first, int end) {
+    String state = graph.reshape(input, -1, width);
+    for (int layer = first; layer < end && hasLayer(layer); layer++) {
       state = block("encoder.layer." + layer, state, !hasLayer(layer + 1));
     }
-    return layers.layerNorm("layernorm", state, EPSILON);
+    return state;
   }
 
   private boolean hasLayer(int layer) {
@@ -108,7 +134,11 @@ final class Dinov2Graph {
   }
 
   private String classTokens(String state) {
-    return graph.slice(graph.reshape(state, -1, (long) tokens * width), 1, 0, width);
+    String items = graph.reshape(state, -1, (long) tokens * width);
+    return graph.withGradient(
+        items,
+        graph.slice(items, 1, 0, width),
+        gradient -> graph.apply("Pad", gradient, graph.integers(0, 0, 0, (tokens - 1L) * width)));
   }
 
   private String addScaled(String state, String change, String scale) {

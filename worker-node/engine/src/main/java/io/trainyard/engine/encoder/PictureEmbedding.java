@@ -9,6 +9,7 @@ import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * The embedding of pictures of any size, grey or in colour. They keep their proportions, and their
@@ -60,12 +61,17 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   @Override
   public Embedder open(WeightsSource weights) throws IOException {
+    return open(weights, size(), this::add);
+  }
+
+  /** Opens layers that turn the pixels of a picture into so many numbers. */
+  Embedder open(WeightsSource weights, int size, BiFunction<SafetensorsFile, String, String> layers)
+      throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
-    SafetensorsFile file =
-        SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
+    SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder);
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
     return new NumbersEmbedder(
-        EncoderSession.open(file, add(file, pixels), size()),
+        EncoderSession.open(file, layers.apply(file, pixels), size),
         picture.size(),
         BYTES_OF_LAYERS + BYTES_OF_NUMBER * picture.size());
   }
@@ -77,20 +83,26 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
    * @return their embeddings
    */
   public String addTo(OnnxGraph graph, String pixels, WeightsSource weights) throws IOException {
-    return add(SafetensorsFile.containedIn(graph, weights.path(encoder.files().get(0))), pixels);
+    return add(SafetensorsFile.containedIn(graph, weights, encoder), pixels);
   }
 
   private String add(SafetensorsFile weights, String pixels) {
-    OnnxGraph graph = weights.graph();
-    EncoderLayers layers = new EncoderLayers(weights);
+    String normal = normalised(weights.graph(), pixels);
+    return withUsualLength(
+        weights, architecture().graph().add(weights, normal, scaled(0), scaled(1)));
+  }
+
+  String withUsualLength(SafetensorsFile weights, String embeddings) {
+    return new EncoderLayers(weights).withLength(embeddings, Math.sqrt(size()));
+  }
+
+  String normalised(OnnxGraph graph, String pixels) {
     String rows =
         graph.reshape(pixels, -1, picture.length(0), picture.length(1), picture.pictureChannels());
     String resized = resized(graph, graph.transpose(rows, 0, 3, 1, 2));
     // This also gives a grey picture three channels.
     String centred = graph.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
-    String normal = graph.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
-    String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
-    return layers.withLength(embeddings, Math.sqrt(size()));
+    return graph.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
   }
 
   /**

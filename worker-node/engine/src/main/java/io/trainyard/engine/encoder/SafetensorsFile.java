@@ -2,6 +2,7 @@ package io.trainyard.engine.encoder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,13 @@ final class SafetensorsFile {
   private final OnnxGraph graph;
   private final Map<String, String> added = new HashMap<>();
 
-  private SafetensorsFile(Path file, OnnxGraph graph, boolean contained) throws IOException {
+  private Map<String, String> adapters;
+  private boolean learning;
+
+  private SafetensorsFile(WeightsSource source, Encoder encoder, OnnxGraph graph, boolean contained)
+      throws IOException {
+    Path file = source.path(encoder.files().get(0));
+    this.adapters = source.adapters().map(learned -> learned.addTo(graph)).orElse(Map.of());
     try (FileChannel channel = FileChannel.open(file)) {
       this.content =
           contained ? channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()) : null;
@@ -43,13 +50,15 @@ final class SafetensorsFile {
   }
 
   /** For a graph that refers to the file, which must stay in {@link #folder}. */
-  static SafetensorsFile referredToBy(OnnxGraph graph, Path file) throws IOException {
-    return new SafetensorsFile(file, graph, false);
+  static SafetensorsFile referredToBy(OnnxGraph graph, WeightsSource source, Encoder encoder)
+      throws IOException {
+    return new SafetensorsFile(source, encoder, graph, false);
   }
 
   /** For a graph that contains the tensors; they are read when it is written. */
-  static SafetensorsFile containedIn(OnnxGraph graph, Path file) throws IOException {
-    return new SafetensorsFile(file, graph, true);
+  static SafetensorsFile containedIn(OnnxGraph graph, WeightsSource source, Encoder encoder)
+      throws IOException {
+    return new SafetensorsFile(source, encoder, graph, true);
   }
 
   private static byte[] header(Path file) throws IOException {
@@ -61,6 +70,25 @@ final class SafetensorsFile {
       }
       return in.readNBytes((int) length);
     }
+  }
+
+  /** For a graph in which the adapters among these tensors learn, by their names. */
+  static SafetensorsFile learningIn(
+      OnnxGraph graph, WeightsSource source, Encoder encoder, Map<String, String> parameters)
+      throws IOException {
+    SafetensorsFile file = referredToBy(graph, source, encoder);
+    file.adapters = parameters;
+    file.learning = true;
+    return file;
+  }
+
+  boolean isLearning() {
+    return learning;
+  }
+
+  /** The tensor of one of the {@link Adapters}. */
+  @Nullable String adapter(String name) {
+    return adapters.get(name);
   }
 
   OnnxGraph graph() {

@@ -27,8 +27,7 @@ final class SentenceEncoder implements AutoCloseable {
 
   static SentenceEncoder open(Encoder encoder, WeightsSource weights) throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
-    SafetensorsFile file =
-        SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
+    SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder);
     String ids = EncoderSession.input(graph, TensorType.INT64, List.of(OnnxGraph.ANY_LENGTH));
     Tokenizer tokenizer =
         new Tokenizer(weights.path(encoder.files().get(1)), TextEmbedding.maxTokens(encoder));

@@ -66,8 +66,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
     if (encoder.isEmpty()) {
       session = EncoderSession.open(graph, null, new BandStatistics(graph).of(bands), size());
     } else {
-      SafetensorsFile file =
-          SafetensorsFile.referredToBy(graph, weights.path(encoder.get().files().get(0)));
+      SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder.get());
       session = EncoderSession.open(file, architecture().graph().add(file, bands), size());
     }
     return new NumbersEmbedder(session, samples, BYTES_OF_SAMPLE * samples);
@@ -83,8 +82,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
     if (encoder.isEmpty()) {
       return new BandStatistics(graph).of(bands);
     }
-    SafetensorsFile file =
-        SafetensorsFile.containedIn(graph, weights.path(encoder.get().files().get(0)));
+    SafetensorsFile file = SafetensorsFile.containedIn(graph, weights, encoder.get());
     return architecture().graph().add(file, bands);
   }
 

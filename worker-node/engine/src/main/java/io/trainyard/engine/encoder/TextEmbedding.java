@@ -95,8 +95,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     if (encoder.isEmpty()) {
       return List.of();
     }
-    SafetensorsFile file =
-        SafetensorsFile.containedIn(graph, weights.path(encoder.get().files().get(0)));
+    SafetensorsFile file = SafetensorsFile.containedIn(graph, weights, encoder.get());
     return tokens.stream().map(ids -> SentenceEncoder.add(encoder.get(), file, ids)).toList();
   }
 }

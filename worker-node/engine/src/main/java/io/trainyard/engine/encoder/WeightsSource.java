@@ -3,10 +3,33 @@ package io.trainyard.engine.encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the files of encoders on this computer. */
 @FunctionalInterface
 public interface WeightsSource {
   /** Returns a verified copy of the file, which stays while this process runs. Blocking. */
   Path path(WeightsFile file) throws IOException;
+
+  /** What is to be merged into the weights of the files. */
+  default Optional<Adapters> adapters() {
+    return Optional.empty();
+  }
+
+  /** The same files for a model that may be fine-tuned. */
+  default WeightsSource with(@Nullable Adapters learned) {
+    WeightsSource files = this;
+    return new WeightsSource() {
+      @Override
+      public Path path(WeightsFile file) throws IOException {
+        return files.path(file);
+      }
+
+      @Override
+      public Optional<Adapters> adapters() {
+        return Optional.ofNullable(learned);
+      }
+    };
+  }
 }

@@ -24,7 +24,7 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
     all.put("theta", new Theta(model.step(), model.horizon()));
-    Encoder.of(inUse.provenance().hyperparameters())
+    Encoder.of(inUse.settings())
         .ifPresent(one -> all.put(one.key(), PretrainedForecaster.of(model, inUse, one)));
     return new ForecastEnsemble(model, all);
   }

@@ -9,7 +9,6 @@ import io.trainyard.data.forecast.EndedSeries;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
-import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,8 +17,7 @@ import java.util.Map;
 
 /** Runs the backtests of a trained model, and gives it their weights and ranges. */
 record ForecastJudge(ForecastPreparation forecast) {
-  WholeTables.Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step)
-      throws IOException {
+  WholeTables.Judged judge(ModelInUse inUse, Runnable step) throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();
     ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inUse);
     List<Backtest> backtests = new Backtests(forecast, ensemble, step).run(all);
@@ -40,7 +38,7 @@ record ForecastJudge(ForecastPreparation forecast) {
             });
     BacktestVerdict verdict = new BacktestVerdict(blended, backtests);
     return new WholeTables.Judged(
-        trained.with(trained.provenance().withPreparation(blended)),
+        blended,
         Assessment.ofForecast(
             verdict.estimate(),
             new ForecastFindings(blended, all, verdict).of(shock),

@@ -25,7 +25,6 @@ import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.WholeTables;
-import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,8 +78,8 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step) throws IOException {
-    return new ForecastJudge(forecast).judge(trained, inUse, step);
+  public Judged judge(ModelInUse inUse, Runnable step) throws IOException {
+    return new ForecastJudge(forecast).judge(inUse, step);
   }
 
   @Override
@@ -90,7 +89,7 @@ public record ForecastKind(ForecastPreparation forecast)
     if (answers.onlyTotals() && !totals.haveMeaning()) {
       throw WholeTables.withoutTotals();
     }
-    NewerHistory history = NewerHistory.read(forecast, table, scratch);
+    NewerHistory history = NewerHistory.read(forecast, table, scratch, answers.dates());
     answers.begin(
         answers.onlyTotals()
             ? withTimes(forecast.source().idColumns(), "from", "to")

@@ -1,8 +1,8 @@
 package io.trainyard.engine.kind;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.encoder.ChronosTokens;
-import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -14,6 +14,6 @@ import java.util.function.Function;
  * @param pretrained loads an encoder of series if need be, and gives its forecasts
  */
 public record ModelInUse(
-    ModelProvenance provenance,
+    Hyperparameters settings,
     Function<List<float[]>, float[][]> network,
     BiFunction<Encoder, List<ChronosTokens>, List<double[]>> pretrained) {}

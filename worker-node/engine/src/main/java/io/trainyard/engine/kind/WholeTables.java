@@ -1,5 +1,6 @@
 package io.trainyard.engine.kind;
 
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -9,7 +10,7 @@ import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,11 +20,19 @@ import java.util.List;
  * cannot judge its models, so it does that itself. Blocking.
  */
 public interface WholeTables {
-  /** A model with what its judgement has added. The errors replace those of its test items. */
-  record Judged(TrainedModel model, Assessment assessment, NumberErrors errors) {}
+  /**
+   * The model's preparation with what its judgement has added. The errors replace those of its test
+   * items.
+   */
+  record Judged(Preparation preparation, Assessment assessment, NumberErrors errors) {}
 
   /** Receives the answers for a table. */
   interface Answers {
+    /** How the asker writes dates. */
+    default DateOrder dates() {
+      return DateOrder.AS_TRAINED;
+    }
+
     /** Called once, before the first answer, with what a person should know about the table. */
     void begin(List<String> columns, List<String> notes) throws IOException;
 
@@ -46,7 +55,7 @@ public interface WholeTables {
   double pretrainedSeconds();
 
   /** The step is called between pieces of work; it may throw to stop. */
-  Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step) throws IOException;
+  Judged judge(ModelInUse inUse, Runnable step) throws IOException;
 
   /**
    * Answers a table; an empty file stands for the data that the model contains.

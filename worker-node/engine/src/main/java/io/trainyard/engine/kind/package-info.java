@@ -1,4 +1,4 @@
-/** What the engine asks of each kind of data, and the one list of the kinds. */
+/** What the engine asks of each kind of data. */
 @NullMarked
 package io.trainyard.engine.kind;
 

@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
 import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
@@ -30,6 +31,11 @@ final class Dl4jComputation implements Computation {
     this.numbers = new NetworkNumbers(network, /* fast= */ false);
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
+    target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
+  }
+
+  private BaseOutputLayer outputLayer() {
+    return (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
   }
 
   @Override
@@ -48,8 +54,7 @@ final class Dl4jComputation implements Computation {
     if (classWeights != null
         && classWeights != weightsOfLoss
         && target instanceof Classes classes) {
-      BaseOutputLayer output = (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
-      output.setLossFn(classes.weightedLoss(classWeights));
+      outputLayer().setLossFn(classes.weightedLoss(classWeights));
       weightsOfLoss = classWeights;
     }
     groups.setDl4jRate(settings.learningRate());

@@ -2,8 +2,9 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.architecture.DenseArchitecture;
+import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.model.architecture.DenseArchitecture;
 import io.trainyard.engine.trees.AddedTrees;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
@@ -38,6 +39,7 @@ public final class HeapModel implements PredictingModel {
   private final List<float[]> parameters;
   private final List<AddedTrees> trees;
   private final @Nullable NoveltyDetector familiarity;
+  private final @Nullable Adapters adapters;
 
   private final Queue<Single> waiting = new ConcurrentLinkedQueue<>();
 
@@ -58,13 +60,15 @@ public final class HeapModel implements PredictingModel {
       ModelProvenance provenance,
       List<float[]> parameters,
       List<AddedTrees> trees,
-      @Nullable NoveltyDetector familiarity) {
+      @Nullable NoveltyDetector familiarity,
+      @Nullable Adapters adapters) {
     this.provenance = provenance;
     this.layout = provenance.layout();
     this.featureOrder = layout.featureOrder();
     this.parameters = List.copyOf(parameters);
     this.trees = List.copyOf(trees);
     this.familiarity = familiarity;
+    this.adapters = adapters;
   }
 
   static boolean supports(ModelProvenance provenance) {
@@ -81,6 +85,11 @@ public final class HeapModel implements PredictingModel {
   @Override
   public @Nullable NoveltyDetector familiarity() {
     return familiarity;
+  }
+
+  @Override
+  public @Nullable Adapters adapters() {
+    return adapters;
   }
 
   @Override

@@ -11,7 +11,7 @@ public interface LearningNetwork {
   NetworkState state();
 
   /**
-   * The state without a copy: it changes with the next step. Whoever writes into it must then
+   * The state without a copy: it is valid until the next step. Whoever writes into it must then
    * {@link #restore} it, which costs nothing.
    */
   NetworkState liveState();

@@ -1,14 +1,12 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.label.ClassExport;
 import io.trainyard.engine.export.label.NumberExport;
-import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.tags.TagExport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +25,12 @@ public final class ModelExports {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassExport(model.labels(), threshold);
       case TAGS -> new TagExport(model.labels(), model.calibration());
-      case NUMBER -> {
-        NumberLabel number = Objects.requireNonNull(NumberLabel.of(model.preparation()));
-        yield new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());
-      }
+      case NUMBER ->
+          new NumberExport(
+              model.labels().get(0),
+              model.numbers().loss(),
+              Objects.requireNonNullElse(model.shift(), 0.0),
+              model.rangeMargin());
     };
   }
 }

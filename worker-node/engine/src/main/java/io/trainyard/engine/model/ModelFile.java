@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.archive.StoredZipWriter;
+import io.trainyard.engine.encoder.Adapters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file format of a trained model: a zip that plain DL4J can open, with the provenance, the
@@ -25,6 +27,7 @@ public final class ModelFile {
   static final String CONFIGURATION = "configuration.json";
   static final String COEFFICIENTS = "coefficients.bin";
   static final String UPDATER_STATE = "updaterState.bin";
+  static final String ADAPTERS = "adapters.bin";
   static final String PROVENANCE = "provenance.json";
   static final String LABELS = "labels.txt";
   static final String FAMILIARITY = "familiarity.json";
@@ -38,7 +41,7 @@ public final class ModelFile {
     try {
       StoredZipWriter zip = new StoredZipWriter(to);
       zip.add(CONFIGURATION, model.network().dl4jConfigurationJson());
-      addArrays(model.networks(), zip);
+      addArrays(model.networks(), model.adapters(), zip);
       TreeEntries.write(model.trees(), zip);
       zip.add(PROVENANCE, Json.bytes(model.provenance()));
       zip.add(LABELS, lines(model.provenance().labels()));
@@ -58,7 +61,7 @@ public final class ModelFile {
   }
 
   private static Set<String> entries(TrainedModel model) {
-    Set<String> entries = new HashSet<>(ModelFileEntries.coefficients(model.provenance()));
+    Set<String> entries = new HashSet<>(ModelFileEntries.arrays(model.provenance()));
     entries.addAll(TreeEntries.of(model.trees()).keySet());
     if (model.assessment() != null) {
       entries.add(ASSESSMENT);
@@ -69,12 +72,15 @@ public final class ModelFile {
     return entries;
   }
 
-  private static void addArrays(List<Network> networks, StoredZipWriter zip) throws IOException {
+  private static void addArrays(
+      List<Network> networks, @Nullable Adapters adapters, StoredZipWriter zip) throws IOException {
     for (int i = 0; i < networks.size(); i++) {
       FloatArray parameters = networks.get(i).liveParameters();
       zip.add(coefficients(i), out -> Nd4jArrayCodec.write(parameters, out));
     }
-    if (networks.size() == 1) {
+    if (adapters != null) {
+      zip.add(ADAPTERS, out -> Nd4jArrayCodec.write(adapters.values(), out));
+    } else if (networks.size() == 1) {
       FloatArray updater = networks.get(0).liveState().updater();
       if (updater.length() > 0) {
         zip.add(UPDATER_STATE, out -> Nd4jArrayCodec.write(updater, out));
@@ -110,6 +116,15 @@ public final class ModelFile {
   /** Reads the provenance, and nothing else of the file. */
   public static ModelProvenance readProvenance(Path file) throws IOException {
     return ModelFileReader.read(file, ModelFileReader::provenance);
+  }
+
+  /** Null unless the model is fine-tuned. */
+  public static @Nullable Adapters readAdapters(Path file) throws IOException {
+    return ModelFileReader.read(
+            file,
+            zip ->
+                Optional.ofNullable(ModelFileReader.adapters(zip, ModelFileReader.provenance(zip))))
+        .orElse(null);
   }
 
   /** Reads the assessment, if there is one, and nothing else of the file. */

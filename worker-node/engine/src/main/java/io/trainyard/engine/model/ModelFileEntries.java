@@ -26,6 +26,7 @@ final class ModelFileEntries {
               TreeEntries.names(IntStream.range(0, ModelProvenance.MAX_NETWORKS)),
               Stream.of(
                   ModelFile.UPDATER_STATE,
+                  ModelFile.ADAPTERS,
                   ModelFile.FAMILIARITY,
                   ModelFile.LABELS,
                   ModelFile.README,
@@ -40,6 +41,14 @@ final class ModelFileEntries {
     return ALL_COEFFICIENTS.subList(0, provenance.networkCount());
   }
 
+  /** The same, followed by that of the adapters if there are any. */
+  static List<String> arrays(ModelProvenance provenance) {
+    return Stream.concat(
+            coefficients(provenance).stream(),
+            provenance.tunedEncoder().map(encoder -> ModelFile.ADAPTERS).stream())
+        .toList();
+  }
+
   static void check(ZipFile zip) {
     List<String> names = zip.stream().limit(KNOWN.size() + 1L).map(ZipEntry::getName).toList();
     names.stream().filter(name -> !KNOWN.contains(name)).forEach(ModelFileEntries::refuse);
@@ -51,7 +60,10 @@ final class ModelFileEntries {
 
   /** The file has the parameters of exactly the networks that its provenance states. */
   static void checkNetworks(ZipFile zip, ModelProvenance provenance) {
-    coefficients(provenance).forEach(name -> require(zip, name));
+    arrays(provenance).forEach(name -> require(zip, name));
+    if (provenance.adapterParameters() == 0 && zip.getEntry(ModelFile.ADAPTERS) != null) {
+      refuse(ModelFile.ADAPTERS);
+    }
     Stream.concat(
             ALL_COEFFICIENTS.stream().skip(provenance.networkCount()),
             TreeEntries.names(

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
+import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.io.BufferedInputStream;
@@ -56,7 +58,19 @@ final class ModelFileReader {
       networks.add(array(zip, entry, parameters).toArray());
     }
     return new HeapModel(
-        provenance, networks, TreeEntries.read(zip, provenance), familiarity(zip, provenance));
+        provenance,
+        networks,
+        TreeEntries.read(zip, provenance),
+        familiarity(zip, provenance),
+        adapters(zip, provenance));
+  }
+
+  static @Nullable Adapters adapters(ZipFile zip, ModelProvenance provenance) throws IOException {
+    Optional<Encoder> encoder = provenance.tunedEncoder();
+    return encoder.isEmpty()
+        ? null
+        : new Adapters(
+            encoder.get(), array(zip, ModelFile.ADAPTERS, provenance.adapterParameters()));
   }
 
   static ModelParameters parameters(ZipFile zip) throws IOException {
@@ -158,6 +172,7 @@ final class ModelFileReader {
     }
     var unused = familiarity(zip, provenance);
     TreeEntries.read(zip, provenance);
+    adapters(zip, provenance);
     return provenance;
   }
 
@@ -167,7 +182,7 @@ final class ModelFileReader {
     NetworkLayout layout = layout(provenance);
     List<AddedTrees> trees = TreeEntries.read(zip, provenance);
     checkClasses(configuration(zip), layout, provenance);
-    Iterator<String> entries = ModelFileEntries.coefficients(provenance).iterator();
+    Iterator<String> entries = ModelFileEntries.arrays(provenance).iterator();
     TrainedModel model =
         TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()))
             .withTrees(trees);
@@ -188,6 +203,10 @@ final class ModelFileReader {
     Objects.checkIndex(network, provenance.networkCount());
     int parameters = Math.toIntExact(provenance.layout().parameters());
     FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
+    Adapters adapters = adapters(zip, provenance);
+    if (adapters != null) {
+      coefficients = FloatArray.joined(List.of(coefficients, adapters.values()));
+    }
     FloatArray updater =
         network > 0 || zip.getEntry(ModelFile.UPDATER_STATE) == null
             ? FloatArray.of(new float[0])

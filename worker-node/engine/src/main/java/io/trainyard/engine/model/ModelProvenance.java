@@ -1,15 +1,20 @@
 package io.trainyard.engine.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.PlattScaling;
@@ -37,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param temperature calibrates probabilities: each is raised to the power of 1 / temperature, and
  *     divided by the sum of these; null if they stay as they are
  * @param tags the calibration and threshold of each tag; null for other labels, and in checkpoints
+ * @param shift see {@link Calibration#shift}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ModelProvenance(
@@ -54,7 +60,8 @@ public record ModelProvenance(
     @Nullable Double margin,
     @Nullable Integer networks,
     @Nullable Double temperature,
-    @Nullable List<PlattScaling> tags) {
+    @Nullable List<PlattScaling> tags,
+    @Nullable Double shift) {
   /** More networks than any run trains. */
   public static final int MAX_NETWORKS = 32;
 
@@ -77,11 +84,15 @@ public record ModelProvenance(
     if (temperature != null && !TemperatureScaling.isPossible(temperature)) {
       throw new IllegalArgumentException("a temperature of " + temperature);
     }
+    if (shift != null
+        && !(Double.isFinite(shift) && LabelKind.of(preparation) == LabelKind.NUMBER)) {
+      throw new IllegalArgumentException("a shift of " + shift);
+    }
     if (labels.size() != classes) {
       throw new IllegalArgumentException(labels.size() + " labels for " + classes + " classes");
     }
     tags = tags == null ? null : List.copyOf(tags);
-    if (tags != null && (tags.size() != classes || TagLabel.of(preparation) == null)) {
+    if (tags != null && (tags.size() != classes || LabelKind.of(preparation) != LabelKind.TAGS)) {
       throw new IllegalArgumentException("the calibration does not fit the tags");
     }
   }
@@ -110,7 +121,8 @@ public record ModelProvenance(
         /* margin= */ null,
         /* networks= */ null,
         /* temperature= */ null,
-        /* tags= */ null);
+        /* tags= */ null,
+        /* shift= */ null);
   }
 
   /** The same provenance with new hyperparameters and counts. */
@@ -138,7 +150,7 @@ public record ModelProvenance(
   }
 
   public ModelProvenance withMargin(@Nullable Double measured) {
-    return with(new Calibration(temperature, measured, tags));
+    return with(new Calibration(temperature, measured, tags, shift));
   }
 
   public ModelProvenance withNetworks(int count) {
@@ -151,16 +163,27 @@ public record ModelProvenance(
   }
 
   public Calibration calibration() {
-    return new Calibration(temperature, margin, tags);
+    return new Calibration(temperature, margin, tags, shift);
   }
 
   public int networkCount() {
     return networks == null ? 1 : networks;
   }
 
-  /** The parameters of all networks together. */
+  /** The parameters of all networks and adapters together. */
   public long totalParameters() {
-    return layout().parameters() * networkCount();
+    return layout().parameters() * networkCount() + adapterParameters();
+  }
+
+  /** 0 unless the encoder is fine-tuned. */
+  public int adapterParameters() {
+    return tunedEncoder()
+        .map(encoder -> Parameter.sizeOf(Adapters.parametersOf(encoder)))
+        .orElse(0);
+  }
+
+  public Optional<Encoder> tunedEncoder() {
+    return Encoder.of(hyperparameters).filter(encoder -> hyperparameters.fineTunes());
   }
 
   /** Turns the mean answer of the networks into that of the model. */
@@ -190,7 +213,14 @@ public record ModelProvenance(
         calibration.margin(),
         networks,
         calibration.temperature(),
-        calibration.tags());
+        calibration.tags(),
+        calibration.shift());
+  }
+
+  /** The target of a model that predicts a number; cheaper than its {@link #layout}. */
+  public Numbers numbers() {
+    return Numbers.of(
+        ((OneNumber) label()).scale(), hyperparameters.get(HyperparameterCatalog.ANSWER, model));
   }
 
   /** The margin for the range of a predicted number. */
@@ -203,13 +233,19 @@ public record ModelProvenance(
     return kind().embedding(model, hyperparameters, new ItemShape(itemShape));
   }
 
+  public LabelType label() {
+    return LabelType.of(preparation, labels);
+  }
+
   public ModelKind kind() {
     return ModelKinds.of(preparation);
   }
 
   /** How many numbers the optimizer keeps between two steps. */
   public int optimizerStateSize() {
-    long size = layout().parameters() * Optimizer.of(hyperparameters, model).moments();
+    long size =
+        (layout().parameters() + adapterParameters())
+            * Optimizer.of(hyperparameters, model).moments();
     return Math.toIntExact(size);
   }
 }

@@ -50,12 +50,14 @@ public final class ModelReadme {
     boolean familiarity = entries.contains(ModelFile.FAMILIARITY);
     boolean assessment = entries.contains(ModelFile.ASSESSMENT);
     boolean trees = entries.stream().anyMatch(name -> name.startsWith("trees-"));
-    if (!several && !trees && !familiarity && !assessment) {
+    boolean adapters = entries.contains(ModelFile.ADAPTERS);
+    if (!adapters && !several && !trees && !familiarity && !assessment) {
       return "";
     }
     return Templates.beside(ModelReadme.class)
         .with("several", several)
         .with("trees", trees)
+        .with("adapters", adapters)
         .with("familiarity", familiarity)
         .with("assessment", assessment)
         .fill("other-files.md");

@@ -5,8 +5,10 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.tuning.TunableEncoder;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.deeplearning4j.nn.api.Updater;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
@@ -26,16 +28,24 @@ public final class Network implements LearningNetwork {
   private float @Nullable [] classWeights;
   private @Nullable Score trainingScore;
 
-  private Network(NetworkLayout layout, Hyperparameters hyperparameters, boolean fast) {
+  /** Creates the networks of a training. */
+  @FunctionalInterface
+  public interface Factory {
+    Network create(NetworkLayout layout, Hyperparameters hyperparameters);
+  }
+
+  private Network(
+      NetworkLayout layout,
+      Hyperparameters hyperparameters,
+      Function<MultiLayerNetwork, Optional<? extends Computation>> fast) {
     this.layout = layout;
     this.hyperparameters = hyperparameters;
     this.learningRate = hyperparameters.learningRate();
     this.network = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
     network.init();
-    Optional<SimdComputation> simd =
-        fast ? SimdComputation.of(network, layout, hyperparameters) : Optional.empty();
+    Optional<? extends Computation> own = fast.apply(network);
     this.computation =
-        simd.isPresent() ? simd.get() : new Dl4jComputation(network, layout, learningRate);
+        own.isPresent() ? own.get() : new Dl4jComputation(network, layout, learningRate);
   }
 
   /**
@@ -45,19 +55,29 @@ public final class Network implements LearningNetwork {
    * @param hyperparameters those with which the layout was made
    */
   public static Network initialise(NetworkLayout layout, Hyperparameters hyperparameters) {
-    return new Network(layout, hyperparameters, true);
+    return new Network(
+        layout, hyperparameters, dl4j -> SimdComputation.of(dl4j, layout, hyperparameters));
+  }
+
+  /** Networks that are the head of this encoder, and whose parameters include its adapters. */
+  public static Factory behind(TunableEncoder encoder) {
+    return (layout, settings) ->
+        new Network(
+            layout,
+            settings,
+            head -> Optional.of(new AdapterComputation(head, layout, settings, encoder)));
   }
 
   /** A network that computes with DL4J's own layers; tests compare against it. */
   static Network withDl4jLayers(NetworkLayout layout, Hyperparameters hyperparameters) {
-    return new Network(layout, hyperparameters, false);
+    return new Network(layout, hyperparameters, dl4j -> Optional.empty());
   }
 
   /**
    * False if the network computes with DL4J's own layers, which are slower and round differently.
    */
   public boolean isFast() {
-    return computation instanceof SimdComputation;
+    return !(computation instanceof Dl4jComputation);
   }
 
   /** The working memory of its layers; empty for DL4J's, whose needs are unknown. */
@@ -134,7 +154,8 @@ public final class Network implements LearningNetwork {
 
   /** Creates an empty batch for this network. */
   public Batch newBatch(int capacity) {
-    return new Batch(capacity, layout.featureOrder());
+    return new Batch(
+        capacity, computation instanceof AdapterComputation ? new int[1] : layout.featureOrder());
   }
 
   /**
@@ -194,12 +215,12 @@ public final class Network implements LearningNetwork {
         now.parameters().copy(), now.updater().copy(), now.iteration(), now.epoch());
   }
 
-  /** The parameters without a copy. */
+  /** The parameters without a copy: they are valid until the next step. */
   FloatArray liveParameters() {
     return computation.numbers().parameters();
   }
 
-  /** The state without a copy: it changes with the next step and ends with this network. */
+  /** The state without a copy: it is valid until the next step. */
   @Override
   public NetworkState liveState() {
     FloatArray updater = computation.numbers().state();
@@ -230,12 +251,18 @@ public final class Network implements LearningNetwork {
    * @throws IllegalArgumentException if they belong to another network
    */
   public void restoreParameters(FloatArray parameters) {
-    checkLength("parameters", parameters.length(), parameterCount());
+    checkLength("parameters", parameters.length(), liveParameters().length());
     liveParameters().set(parameters);
   }
 
-  /** Frees the native memory at once; the network cannot be used afterwards. */
+  /**
+   * Frees the native memory at once, unless it is freed already. The network cannot be used
+   * afterwards.
+   */
   public void release() {
+    if (network.params().wasClosed()) {
+      return;
+    }
     close(network.params());
     close(network.getFlattenedGradients());
     Updater updater = network.getUpdater(false);

@@ -3,7 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.SeedMixer;
-import io.trainyard.engine.model.architecture.HiddenLayers;
+import io.trainyard.engine.architecture.HiddenLayers;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;

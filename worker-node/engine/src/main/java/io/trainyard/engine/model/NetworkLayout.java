@@ -9,11 +9,10 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.architecture.InputFormat;
+import io.trainyard.engine.architecture.NetworkArchitecture;
+import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.kind.ModelKinds;
-import io.trainyard.engine.model.architecture.InputFormat;
-import io.trainyard.engine.model.architecture.NetworkArchitecture;
-import io.trainyard.engine.model.architecture.ShapeObstacle;
 import io.trainyard.engine.tags.Tags;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Numbers;
@@ -47,7 +46,7 @@ public record NetworkLayout(
   /**
    * Returns the layout for a type of model and a shape of items.
    *
-   * @param hyperparameters of which only those count that change the layers
+   * @param hyperparameters of which only those count that change the layers or the loss
    * @throws UnsupportedShapeException if the model cannot take the items; the message says why
    */
   public static NetworkLayout of(
@@ -77,7 +76,10 @@ public record NetworkLayout(
         switch (label) {
           case CLASSES -> new Classes(classes, architecture.labelSmoothing());
           case TAGS -> new Tags(classes);
-          case NUMBER -> new Numbers(Objects.requireNonNull(NumberLabel.of(preparation)));
+          case NUMBER ->
+              Numbers.of(
+                  Objects.requireNonNull(NumberLabel.of(preparation)),
+                  hyperparameters.get(HyperparameterCatalog.ANSWER, model));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
     if (layout.parameters() > MAX_PARAMETERS) {

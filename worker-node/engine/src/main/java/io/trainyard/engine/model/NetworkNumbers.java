@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.engine.archive.FloatArray;
+import java.util.Arrays;
 import org.bytedeco.javacpp.FloatPointer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,14 @@ final class NetworkNumbers {
     this.network = network;
     this.moves = fast && network.numParams() <= MOST_PARAMETERS_IN_HEAP;
     this.parameters = of(network.params());
+  }
+
+  /** Numbers in the heap that begin with those of the network, and go beyond them. */
+  NetworkNumbers(MultiLayerNetwork network, int count, int moments) {
+    this.network = network;
+    this.moves = false;
+    this.parameters = FloatArray.of(Arrays.copyOf(of(network.params()).toArray(), count));
+    this.state = FloatArray.zeros(count * moments);
   }
 
   /** Valid until the first call of {@link #state}. */

@@ -3,7 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.simd.OptimizerStep;
+import io.trainyard.simd.optimizer.OptimizerStep;
 import java.util.List;
 import java.util.Locale;
 import org.nd4j.linalg.learning.config.Adam;
@@ -53,15 +53,30 @@ enum Optimizer {
             Adam.DEFAULT_ADAM_EPSILON);
   }
 
-  /** The same as {@link #updater}, for the fast path. */
-  OptimizerStep.Rule rule(double beta2, double parts) {
+  /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
+  OptimizerStep step(
+      Computation.Settings settings,
+      double beta2,
+      long iteration,
+      double weightDecay,
+      List<OptimizerStep.Group> groups) {
+    return new OptimizerStep(
+        rule(beta2, settings.parts()),
+        settings.learningRate(),
+        iteration,
+        decouplesDecay() ? 0 : weightDecay,
+        decouplesDecay() ? weightDecay : 0,
+        groups);
+  }
+
+  private OptimizerStep.Rule rule(double beta2, double parts) {
     return this == SGD
         ? new OptimizerStep.Nesterov(MOMENTUM)
         : new OptimizerStep.Adam(
             Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, parts);
   }
 
-  boolean decouplesDecay() {
+  private boolean decouplesDecay() {
     return this == ADAMW;
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,9 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
 
   /** Null for checkpoints, for models of older versions, and if there were too few items. */
   @Nullable NoveltyDetector familiarity();
+
+  /** Null unless the encoder is fine-tuned. */
+  @Nullable Adapters adapters();
 
   /** How many items go through the network together; fewer if they are large. */
   int batchSize();

@@ -4,13 +4,14 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.simd.OptimizerStep;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.optimizer.OptimizerStep;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.jspecify.annotations.Nullable;
 
 /** The fast path: the layers of module simd, on the numbers of a DL4J network. */
 final class SimdComputation implements Computation {
@@ -24,6 +25,9 @@ final class SimdComputation implements Computation {
 
   /** The layers hold only working memory, which the many idle models of a master must give back. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
+
+  /** The layers, for as long as they may have the numbers in another order. */
+  private @Nullable SimdNetwork learning;
 
   private SimdComputation(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
@@ -47,6 +51,10 @@ final class SimdComputation implements Computation {
 
   @Override
   public NetworkNumbers numbers() {
+    if (learning != null) {
+      learning.restoreOrder();
+      learning = null;
+    }
     return numbers;
   }
 
@@ -61,23 +69,19 @@ final class SimdComputation implements Computation {
 
   @Override
   public Step learn(Batch batch, Settings settings) {
-    float[] classWeights = settings.classWeights();
-    int outputs = target.outputs();
-    float[] answers = new float[batch.items() * outputs];
-    double[] loss = {0};
-    SimdNetwork.OutputError error =
-        (item, output) -> {
-          float weight = classWeights == null ? 1 : classWeights[batch.classOf(item)];
-          target.activate(output, 0);
-          System.arraycopy(output, 0, answers, item * outputs, outputs);
-          loss[0] += target.lossAndError(batch, item, weight, output);
-        };
+    BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // First, because it may move the parameters.
     LearningMemory memory = memory();
-    layers()
-        .learn(batch.features(), batch.items(), settings.seed(), error, nextStep(settings), memory);
+    learning = layers();
+    learning.learn(
+        batch.features(),
+        batch.items(),
+        settings.seed(),
+        loss::backward,
+        nextStep(settings),
+        memory);
     network.setIterationCount(network.getIterationCount() + 1);
-    return new Step(loss[0] / batch.items(), target.score(batch, answers));
+    return loss.result();
   }
 
   long heapBytes() {
@@ -85,13 +89,11 @@ final class SimdComputation implements Computation {
   }
 
   private OptimizerStep nextStep(Settings settings) {
-    boolean decoupled = optimizer.decouplesDecay();
-    return new OptimizerStep(
-        optimizer.rule(layout.architecture().adamBeta2(), settings.parts()),
-        settings.learningRate(),
+    return optimizer.step(
+        settings,
+        layout.architecture().adamBeta2(),
         network.getIterationCount(),
-        decoupled ? 0 : weightDecay,
-        decoupled ? weightDecay : 0,
+        weightDecay,
         groups.all());
   }
 

@@ -4,6 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class TrainedModel implements PredictingModel {
   private final ModelProvenance provenance;
   private final byte @Nullable [] assessment;
   private final @Nullable NoveltyDetector familiarity;
+  private final @Nullable Adapters adapters;
 
   /**
    * Creates a model that owns the networks.
@@ -45,7 +48,8 @@ public final class TrainedModel implements PredictingModel {
         Collections.nCopies(networks.size(), AddedTrees.NONE),
         provenance,
         /* assessment= */ null,
-        /* familiarity= */ null);
+        /* familiarity= */ null,
+        /* adapters= */ null);
   }
 
   private TrainedModel(
@@ -53,7 +57,8 @@ public final class TrainedModel implements PredictingModel {
       List<AddedTrees> trees,
       ModelProvenance provenance,
       byte @Nullable [] assessment,
-      @Nullable NoveltyDetector familiarity) {
+      @Nullable NoveltyDetector familiarity,
+      @Nullable Adapters adapters) {
     if (networks.stream().map(Network::layout).distinct().count() != 1) {
       throw new IllegalArgumentException("a model has networks of one layout");
     }
@@ -62,12 +67,14 @@ public final class TrainedModel implements PredictingModel {
     this.provenance = provenance.withNetworks(networks.size());
     this.assessment = assessment;
     this.familiarity = familiarity;
+    this.adapters = adapters;
   }
 
   /**
    * A model that only makes predictions; the state that learning needs is not created.
    *
-   * @param parameters called for each network in turn; writes straight into its memory
+   * @param parameters called for each network in turn, and then for the adapters; writes straight
+   *     into their memory
    */
   public static TrainedModel forPrediction(ModelProvenance provenance, ParameterReader parameters)
       throws IOException {
@@ -80,11 +87,25 @@ public final class TrainedModel implements PredictingModel {
         networks.add(Network.initialise(provenance.layout(), provenance.hyperparameters()));
         parameters.readInto(networks.get(i).liveParameters());
       }
-      return new TrainedModel(networks, provenance);
+      TrainedModel model = new TrainedModel(networks, provenance);
+      if (provenance.tunedEncoder().isEmpty()) {
+        return model;
+      }
+      FloatArray values = FloatArray.allocate(provenance.adapterParameters());
+      parameters.readInto(values);
+      return model.with(new Adapters(provenance.tunedEncoder().orElseThrow(), values));
     } catch (IOException | RuntimeException e) {
       networks.forEach(Network::release);
       throw e;
     }
+  }
+
+  /** The same from one array with all parameters. */
+  public static TrainedModel ofParameters(ModelProvenance provenance, FloatArray all)
+      throws IOException {
+    AtomicInteger first = new AtomicInteger();
+    return forPrediction(
+        provenance, into -> into.set(all.slice(first.getAndAdd(into.length()), into.length())));
   }
 
   /** The error for models that would take too much memory. */
@@ -124,7 +145,7 @@ public final class TrainedModel implements PredictingModel {
 
   /** The same networks, not copies, each with its trees. */
   public TrainedModel withTrees(List<AddedTrees> added) {
-    return new TrainedModel(networks, added, provenance, assessment, familiarity);
+    return new TrainedModel(networks, added, provenance, assessment, familiarity, adapters);
   }
 
   /** The mean answers of some of the networks, each together with its trees; not calibrated. */
@@ -140,12 +161,17 @@ public final class TrainedModel implements PredictingModel {
 
   /** The same networks, not copies, with another provenance. */
   public TrainedModel with(ModelProvenance changed) {
-    return new TrainedModel(networks, trees, changed, assessment, familiarity);
+    return new TrainedModel(networks, trees, changed, assessment, familiarity, adapters);
   }
 
   /** The same networks, not copies, with a test for unfamiliar items. */
   public TrainedModel with(NoveltyDetector test) {
-    return new TrainedModel(networks, trees, provenance, assessment, test);
+    return new TrainedModel(networks, trees, provenance, assessment, test, adapters);
+  }
+
+  /** The same networks, not copies, behind a fine-tuned encoder. */
+  private TrainedModel with(Adapters learned) {
+    return new TrainedModel(networks, trees, provenance, assessment, familiarity, learned);
   }
 
   @Override
@@ -158,7 +184,7 @@ public final class TrainedModel implements PredictingModel {
     if (json.length > MAX_ASSESSMENT_BYTES) {
       throw new IllegalArgumentException(ModelFile.ASSESSMENT + " has " + json.length + " bytes");
     }
-    return new TrainedModel(networks, trees, provenance, json, familiarity);
+    return new TrainedModel(networks, trees, provenance, json, familiarity, adapters);
   }
 
   byte @Nullable [] assessment() {
@@ -216,6 +242,11 @@ public final class TrainedModel implements PredictingModel {
       }
     }
     return answers;
+  }
+
+  @Override
+  public @Nullable Adapters adapters() {
+    return adapters;
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.model.architecture.ShapeObstacle;
+import io.trainyard.engine.architecture.ShapeObstacle;
 
 /** A type of model cannot take items of this shape; the message says why. */
 public final class UnsupportedShapeException extends TrainyardException {

@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.simd.OptimizerStep.Group;
+import io.trainyard.simd.optimizer.OptimizerStep.Group;
 import java.util.List;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;

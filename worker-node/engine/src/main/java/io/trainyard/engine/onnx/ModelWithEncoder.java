@@ -40,7 +40,8 @@ public final class ModelWithEncoder {
       throws IOException {
     ModelProvenance provenance = ModelFile.check(modelFile);
     OnnxInputs inputs = ModelExports.kind(provenance, preparation).onnx();
-    ModelProto encoder = OnnxConverter.encoder(provenance, inputs, weights);
+    ModelProto encoder =
+        OnnxConverter.encoder(provenance, inputs, weights.with(ModelFile.readAdapters(modelFile)));
     Map<String, Path> tokenizer = OnnxPackage.tokenizer(provenance, weights);
     Templates templates =
         Templates.beside(ModelWithEncoder.class, "encoder/")

@@ -160,13 +160,22 @@ public record Tags(int outputs) implements Target {
 
   /** With the model's own thresholds. */
   @Override
-  public Score testScore(EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
+  public EvaluationResult calibrated(
+      EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
     Judge judge = judge(Collections.nCopies(outputs, ""), fitted);
     List<JudgedAnswer> answers =
         heldOut.stream()
             .filter(one -> one.split() == Split.TEST)
             .map(one -> judge.judge(one.position(), one.label(), one.answer()))
             .toList();
-    return answers.isEmpty() ? test.score() : judge.estimate(answers, answers.size()).score();
+    return answers.isEmpty()
+        ? test
+        : new EvaluationResult(
+            test.items(),
+            judge.estimate(answers, answers.size()).score(),
+            test.loss(),
+            test.confusion(),
+            null,
+            null);
   }
 }

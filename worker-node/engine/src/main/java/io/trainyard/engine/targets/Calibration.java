@@ -9,15 +9,27 @@ import org.jspecify.annotations.Nullable;
  * @param temperature see {@link TemperatureScaling}; null unless the answers are those of classes
  * @param margin see {@link EvaluationResult#margin()}; null if they have no range
  * @param tags one for each tag; null for other labels
+ * @param shift is added to the answer, so that expected values add up; null for other answers
  */
 public record Calibration(
-    @Nullable Double temperature, @Nullable Double margin, @Nullable List<PlattScaling> tags) {
+    @Nullable Double temperature,
+    @Nullable Double margin,
+    @Nullable List<PlattScaling> tags,
+    @Nullable Double shift) {
 
   public static final Calibration NONE =
       new Calibration(/* temperature= */ null, /* margin= */ null, /* tags= */ null);
 
+  public Calibration(
+      @Nullable Double temperature, @Nullable Double margin, @Nullable List<PlattScaling> tags) {
+    this(temperature, margin, tags, null);
+  }
+
   /** Turns the mean answer of the networks into that of the model. */
   public float[] apply(float[] answer) {
+    if (shift != null) {
+      return new float[] {answer[0] + shift.floatValue()};
+    }
     if (tags == null) {
       return temperature == null ? answer : TemperatureScaling.apply(answer, temperature);
     }
@@ -26,6 +38,10 @@ public record Calibration(
       probabilities[tag] = tags.get(tag).calibrated(answer[tag]);
     }
     return probabilities;
+  }
+
+  public List<HeldOutAnswer> apply(List<HeldOutAnswer> answers) {
+    return answers.stream().map(item -> item.withMembers(apply(item.answer()), List.of())).toList();
   }
 
   public PlattScaling scaleOf(int tag) {

@@ -32,11 +32,11 @@ final class NumberEvaluator implements Evaluator {
   public void add(Batch batch, float[] answers) {
     for (int item = 0; item < batch.items(); item++) {
       double actual = numbers.actual(batch, item);
-      double answer = numbers.limited(answers[item]);
-      double off = answer - numbers.label().targets().targetOf(actual);
-      loss += off * off;
-      residuals.add(Math.abs(answer - numbers.label().targets().answerFor(actual)));
-      add(actual, numbers.label().targets().valueOf(answer));
+      NumberLoss scale = numbers.loss();
+      double answer = scale.limited(answers[item]);
+      loss += scale.loss(answer, scale.encode(actual));
+      residuals.add(scale.residual(answer, actual));
+      add(actual, scale.targets().valueOf(answer));
     }
   }
 

@@ -1,13 +1,13 @@
 package io.trainyard.engine.targets;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.engine.targets.JudgedAnswer.OfNumber;
 import io.trainyard.engine.vectors.Vectors;
 import java.math.BigDecimal;
@@ -18,9 +18,10 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Judges the answers of a model that predicts a number. */
-record NumberJudge(NumberLabel number) implements Judge {
+record NumberJudge(Numbers target, Calibration calibration) implements Judge {
 
   private static final int MOST_POINTS = 500;
 
@@ -35,10 +36,8 @@ record NumberJudge(NumberLabel number) implements Judge {
 
   @Override
   public OfNumber judge(Position position, double[] label, float[] outputs) {
-    NumberLabel.Targets targets = number.targets();
-    double predicted = targets.valueOf(outputs[0]);
-    double residual = Math.abs(targets.answerFor(predicted) - targets.answerFor(label[0]));
-    return new OfNumber(position, label[0], predicted, residual);
+    double predicted = target.loss().targets().valueOf(calibration.apply(outputs)[0]);
+    return new OfNumber(position, label[0], predicted, target.loss().distance(predicted, label[0]));
   }
 
   @Override
@@ -46,15 +45,14 @@ record NumberJudge(NumberLabel number) implements Judge {
     return Math.abs(other[0] - label[0]);
   }
 
-  /**
-   * The mean absolute error, RMSE and R². The baseline always answers with the training's median.
-   */
+  /** The mean absolute error, RMSE and R². The baseline always answers with the {@link #guess}. */
   @Override
   public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
     List<OfNumber> all = own(answers);
     double mean = average(all, OfNumber::actual);
     double variance = average(all, one -> (one.actual() - mean) * (one.actual() - mean));
     double squared = average(all, one -> one.error() * one.error());
+    double guess = guess(answers);
     boolean varies = all.stream().anyMatch(one -> one.actual() != all.get(0).actual());
     NumberErrors errors =
         new NumberErrors(
@@ -62,7 +60,7 @@ record NumberJudge(NumberLabel number) implements Judge {
             average(all, OfNumber::error),
             Math.sqrt(squared),
             varies && variance > 0 ? 1 - squared / variance : null,
-            average(all, this::errorOfGuessing),
+            average(all, item -> GuessingBaseline.error(guess, item.actual())),
             List.of());
     return Estimate.ofErrors(errors, independentItems);
   }
@@ -78,11 +76,29 @@ record NumberJudge(NumberLabel number) implements Judge {
     return new Gain(error - judge(position, label, Vectors.mean(members)).error(), error);
   }
 
-  /** A paired test against the median. */
+  /** A paired test against the {@link #guess}. */
   @Override
   public boolean followsTheLabels(List<JudgedAnswer> answers) {
-    return Mean.of(own(answers).stream().mapToDouble(one -> errorOfGuessing(one) - one.error()))
-        .isClearlyPositive();
+    double guess = guess(answers);
+    ToDoubleFunction<OfNumber> gain =
+        target.deviance().isPresent()
+            ? item ->
+                Math.pow(target.loss().distance(guess, item.actual()), 2)
+                    - Math.pow(item.residual(), 2)
+            : item -> GuessingBaseline.error(guess, item.actual()) - item.error();
+    return Mean.of(own(answers).stream().mapToDouble(gain)).isClearlyPositive();
+  }
+
+  @Override
+  public @Nullable Sums sums(List<JudgedAnswer> answers) {
+    double actual = average(own(answers), OfNumber::actual);
+    boolean expected = target.deviance().isPresent();
+    return !TweedieDeviance.suits(target.label()) || actual <= 0
+        ? null
+        : new Sums(
+            expected ? Sums.EXPECTED : Sums.TYPICAL,
+            average(own(answers), OfNumber::predicted) / actual,
+            expected && followsTheLabels(answers));
   }
 
   @Override
@@ -93,7 +109,12 @@ record NumberJudge(NumberLabel number) implements Judge {
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     double usual = exceededByOneIn(10, heldOut, OfNumber::residual);
-    boolean explained = usual <= EXPLAINED * exceededByOneIn(10, heldOut, this::residualOfGuessing);
+    double guess = guess(heldOut);
+    boolean explained =
+        usual
+            <= EXPLAINED
+                * exceededByOneIn(
+                    10, heldOut, item -> target.loss().distance(guess, item.actual()));
     // An uncertain outcome can have a long tail, so only a number far beyond that tail counts.
     double limit =
         DOUBTFUL_RESIDUAL * (explained ? usual : exceededByOneIn(100, heldOut, OfNumber::residual));
@@ -108,17 +129,12 @@ record NumberJudge(NumberLabel number) implements Judge {
     return sizes[Math.max(0, sizes.length - 1 - Math.max(1, sizes.length / many))];
   }
 
-  private double residualOfGuessing(OfNumber answer) {
-    NumberLabel.Targets targets = number.targets();
-    return Math.abs(targets.answerFor(answer.actual()) - targets.answerFor(number.median()));
-  }
-
   @Override
   public AssessedItem describe(JudgedAnswer answer, List<AssessedItem.Place> similar) {
     OfNumber one = (OfNumber) answer;
     String predicted = Words.answer(one.predicted(), one.actual());
     return new AssessedItem(
-        one.position().place(), number.textOf(one.actual()), predicted, null, similar);
+        one.position().place(), target.label().textOf(one.actual()), predicted, null, similar);
   }
 
   @Override
@@ -139,8 +155,11 @@ record NumberJudge(NumberLabel number) implements Judge {
         .toList();
   }
 
-  private double errorOfGuessing(OfNumber answer) {
-    return GuessingBaseline.error(number.median(), answer.actual());
+  /** The median of the training, or the mean as the only guess that also adds up. */
+  private double guess(List<JudgedAnswer> answers) {
+    return target.deviance().isPresent()
+        ? average(own(answers), OfNumber::actual)
+        : target.label().median();
   }
 
   private static Stream<OfNumber> largestFirst(

@@ -4,10 +4,13 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.split.Groups;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -15,8 +18,8 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
-/** A number. The answer is its standardised target, and the loss the squared error of that. */
-public record Numbers(NumberLabel label) implements Target {
+/** A number. Its loss says on which scale the answer is. */
+public record Numbers(NumberLabel label, NumberLoss loss) implements Target {
   /** Holds nine in ten normally distributed targets; for a network that was not validated. */
   public static final double GUESSING_MARGIN = 1.645;
 
@@ -24,6 +27,22 @@ public record Numbers(NumberLabel label) implements Target {
   private static final double MARGIN_OF_SPREAD = 2.06;
 
   private static final double SMALLEST_SHARE = 0.9;
+
+  public Numbers(NumberLabel label) {
+    this(label, new SquaredError(label.targets()));
+  }
+
+  /** Takes a value of the hyperparameter answer. */
+  public static Numbers of(NumberLabel label, String answer) {
+    return answer.equals(Sums.EXPECTED) && TweedieDeviance.suits(label)
+        ? new Numbers(label, TweedieDeviance.of(label))
+        : new Numbers(label);
+  }
+
+  @Override
+  public Optional<TweedieDeviance> deviance() {
+    return loss instanceof TweedieDeviance tweedie ? Optional.of(tweedie) : Optional.empty();
+  }
 
   @Override
   public int outputs() {
@@ -37,7 +56,7 @@ public record Numbers(NumberLabel label) implements Target {
 
   @Override
   public double guessingLoss() {
-    return 1;
+    return loss.guessingLoss();
   }
 
   /** Without weights, the first answer is the mean, however large the inputs are. */
@@ -63,16 +82,17 @@ public record Numbers(NumberLabel label) implements Target {
 
   @Override
   public double lossAndError(Batch batch, int item, float weight, float[] answer) {
-    double off = answer[0] - target(batch, item);
-    answer[0] = (float) (2 * weight * off);
-    return weight * off * off;
+    float encoded = target(batch, item);
+    double lost = loss.loss(answer[0], encoded);
+    answer[0] = (float) (weight * loss.gradient(answer[0], encoded));
+    return weight * lost;
   }
 
   @Override
   public Score score(Batch batch, float[] answers) {
     double sum = 0;
     for (int item = 0; item < batch.items(); item++) {
-      sum += Math.abs(label.targets().valueOf(answers[item]) - actual(batch, item));
+      sum += Math.abs(loss.targets().valueOf(answers[item]) - actual(batch, item));
     }
     return metric().of(sum / batch.items());
   }
@@ -100,7 +120,20 @@ public record Numbers(NumberLabel label) implements Target {
 
   @Override
   public Calibration calibrate(List<HeldOutAnswer> heldOut) {
-    return new Calibration(null, evaluate(heldOut).margin(), null);
+    Double shift = deviance().map(tweedie -> tweedie.balancingShift(heldOut)).orElse(null);
+    return new Calibration(
+        null,
+        evaluate(new Calibration(null, null, null, shift).apply(heldOut)).margin(),
+        null,
+        shift);
+  }
+
+  @Override
+  public EvaluationResult calibrated(
+      EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
+    List<HeldOutAnswer> tested =
+        heldOut.stream().filter(item -> item.split() == Split.TEST).toList();
+    return fitted.shift() == null || tested.isEmpty() ? test : evaluate(fitted.apply(tested));
   }
 
   /**
@@ -109,6 +142,9 @@ public record Numbers(NumberLabel label) implements Target {
    */
   @Override
   public Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble) {
+    if (deviance().isPresent()) {
+      return calibrate(single);
+    }
     double ofOne = Objects.requireNonNull(evaluate(single).margin());
     double spread = MARGIN_OF_SPREAD * ensemble.spread();
     double squared = ofOne * ofOne - spread * spread;
@@ -118,7 +154,7 @@ public record Numbers(NumberLabel label) implements Target {
 
   @Override
   public Judge judge(List<String> names, Calibration calibration) {
-    return new NumberJudge(label);
+    return new NumberJudge(this, calibration);
   }
 
   /**
@@ -127,16 +163,13 @@ public record Numbers(NumberLabel label) implements Target {
    * @param margin see {@link EvaluationResult#margin()}
    */
   public PredictedNumber prediction(float answer, double margin) {
-    NumberLabel.Targets targets = label.targets();
-    double centre = limited(answer);
     return new PredictedNumber(
-        targets.valueOf(centre),
-        targets.valueOf(centre - margin),
-        targets.valueOf(centre + margin));
+        valueAt(answer, 0), valueAt(answer, -margin), valueAt(answer, margin));
   }
 
-  double limited(float answer) {
-    return Math.max(label.targets().least(), Math.min(label.targets().most(), answer));
+  private double valueAt(float answer, double margin) {
+    NumberLoss.RangeEnd end = loss.rangeEnd(margin);
+    return end.factor() * loss.targets().valueOf(loss.limited(answer) + end.shift());
   }
 
   double actual(Batch batch, int item) {
@@ -144,6 +177,6 @@ public record Numbers(NumberLabel label) implements Target {
   }
 
   private float target(Batch batch, int item) {
-    return (float) label.targets().targetOf(actual(batch, item));
+    return (float) loss.encode(actual(batch, item));
   }
 }

@@ -30,12 +30,7 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
       return null;
     }
     ClassFigures own = all.classes().get(rare[0]);
-    RareClass asItIs =
-        new RareClass(
-            own.name(),
-            (double) own.correct() / own.items(),
-            (double) own.correct() / Math.max(1, own.predicted()),
-            null);
+    RareClass asItIs = RareClass.of(own);
     if (all.classes().size() > 2) {
       return all.followsTheLabels() ? asItIs : null;
     }

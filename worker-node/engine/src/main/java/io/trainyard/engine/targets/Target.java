@@ -4,6 +4,7 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
@@ -21,13 +22,21 @@ public interface Target {
   /** The loss of a network that knows nothing and says so. */
   double guessingLoss();
 
+  /**
+   * Present if answers are expected values of a skewed amount. Only this loss can then choose among
+   * them: the score favours typical values.
+   */
+  default Optional<TweedieDeviance> deviance() {
+    return Optional.empty();
+  }
+
   /** The last layer, with its activation and loss. */
   OutputLayer.Builder outputLayer();
 
   /**
    * Encodes the labels of a batch.
    *
-   * @param answers receives the perfect answers, item by item
+   * @param answers receives the perfect answers or what the {@link #deviance} takes, item by item
    */
   void encode(Batch batch, float[] answers);
 
@@ -67,9 +76,10 @@ public interface Target {
   /** The judge of the answers of a model with this calibration. */
   Judge judge(List<String> names, Calibration calibration);
 
-  /** The score of the finished model on the test split, if its calibration can change that. */
-  default Score testScore(EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
-    return test.score();
+  /** The result of the finished model on the test split, if its calibration can change that. */
+  default EvaluationResult calibrated(
+      EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
+    return test;
   }
 
   /** What {@link #encode} gives for a label of one value. */

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.StoredScore;
+import io.trainyard.engine.targets.Target;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epoch with the best score on the validation split; the lower loss breaks a tie.
+ * The epoch with the best score on the validation split; the lower loss breaks a tie, and decides
+ * alone for expected values.
  *
  * @param margin nine in ten answers are at most so far from their targets; null for classes
  */
@@ -24,12 +26,22 @@ public record BestEpoch(
     }
   }
 
-  public static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult result) {
-    BestEpoch now = new BestEpoch(epoch, result.score(), result.loss(), result.margin());
-    return before.filter(best -> !now.isBetterThan(best)).orElse(now);
+  public static BestEpoch of(int epoch, EvaluationResult result) {
+    return new BestEpoch(epoch, result.score(), result.loss(), result.margin());
   }
 
-  private boolean isBetterThan(BestEpoch other) {
-    return score.isBetterThan(other.score) || (score.equals(other.score) && loss < other.loss);
+  public static BestEpoch better(
+      Optional<BestEpoch> before, int epoch, EvaluationResult result, Target target) {
+    return before
+        .filter(best -> !best.isBeatenBy(result, target))
+        .filter(best -> !(best.score.equals(result.score()) && result.loss() < best.loss))
+        .orElse(of(epoch, result));
+  }
+
+  /** Whether a result is a step forward, beyond a tie. */
+  boolean isBeatenBy(EvaluationResult result, Target target) {
+    return target.deviance().isPresent()
+        ? result.loss() < loss
+        : result.score().isBetterThan(score);
   }
 }

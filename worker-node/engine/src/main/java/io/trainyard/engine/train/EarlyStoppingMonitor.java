@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.Target;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EarlyStoppingMonitor {
   private final long patience;
+  private final Target target;
   private final @Nullable Network keeper;
   private Optional<BestEpoch> best;
   private @Nullable Integer lastImprovement;
@@ -26,6 +28,7 @@ public final class EarlyStoppingMonitor {
    */
   public EarlyStoppingMonitor(TrainingJob job, @Nullable Network network) {
     this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
+    this.target = job.layout().target();
     boolean keepsBest = network != null && job.keepsBest();
     this.keeper = keepsBest ? network : null;
     Optional<TrainingSnapshot> from = job.resumeFrom();
@@ -43,10 +46,10 @@ public final class EarlyStoppingMonitor {
   void add(int epoch, EvaluationResult result) {
     if (patience > 0
         && (lastImprovement == null
-            || best.map(before -> result.score().isBetterThan(before.score())).orElse(true))) {
+            || best.map(before -> before.isBeatenBy(result, target)).orElse(true))) {
       lastImprovement = epoch;
     }
-    BestEpoch now = BestEpoch.better(best, epoch, result);
+    BestEpoch now = BestEpoch.better(best, epoch, result, target);
     if (keeper != null && now.epoch() == epoch) {
       bestParameters = keeper.copyParameters();
     }

@@ -8,7 +8,7 @@ import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLength;
+import io.trainyard.engine.train.parallel.ShareLimits;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.util.Collections;
 import java.util.Iterator;
@@ -87,7 +87,7 @@ final class RoundSchedule {
       workers.note(tally.iteration(), Math.max(count, division.weights().size()));
       return division;
     }
-    int length = RoundLength.of(job.layout(), tally.hyperparameters().batchSize(), count);
+    int length = ShareLimits.of(job, count).roundIterations();
     return new Division(length, Collections.nCopies(count, 1));
   }
 

@@ -7,6 +7,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
+import io.trainyard.engine.tuning.TunableEncoder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,10 @@ public final class SplitEvaluator {
     this.listener = listener;
     this.stopSignal = stopSignal;
     this.timer = timer;
-    int fitting = MOST_NUMBERS / network.layout().itemShape().size();
+    int fitting =
+        network.hyperparameters().fineTunes()
+            ? TunableEncoder.ITEMS_AT_ONCE
+            : MOST_NUMBERS / network.layout().itemShape().size();
     this.batch = network.newBatch(Math.max(1, Math.min(BATCH, fitting)));
   }
 

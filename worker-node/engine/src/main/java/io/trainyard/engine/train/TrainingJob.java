@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -14,6 +15,7 @@ import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.folds.Fold;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Describes a training.
@@ -36,7 +38,8 @@ public record TrainingJob(
     SplitData test,
     Optional<TrainingSnapshot> resumeFrom,
     List<AppliedSteering> recordedSteering,
-    ItemGroups groups) {
+    ItemGroups groups,
+    Network.Factory networks) {
   public TrainingJob {
     recordedSteering = List.copyOf(recordedSteering);
     if (training.items() < 1) {
@@ -63,7 +66,8 @@ public record TrainingJob(
         test,
         Optional.empty(),
         List.of(),
-        ItemGroups.none(training.items(), validation.items()));
+        ItemGroups.none(training.items(), validation.items()),
+        Network::initialise);
   }
 
   /**
@@ -107,7 +111,39 @@ public record TrainingJob(
 
   public TrainingJob withGroups(ItemGroups known) {
     return new TrainingJob(
-        layout, hyperparameters, training, validation, test, resumeFrom, recordedSteering, known);
+        layout,
+        hyperparameters,
+        training,
+        validation,
+        test,
+        resumeFrom,
+        recordedSteering,
+        known,
+        networks);
+  }
+
+  public TrainingJob withNetworks(Network.Factory factory) {
+    return new TrainingJob(
+        layout,
+        hyperparameters,
+        training,
+        validation,
+        test,
+        resumeFrom,
+        recordedSteering,
+        groups,
+        factory);
+  }
+
+  /** A training of the same network from the beginning, on other forms of the same items. */
+  public TrainingJob anew(Hyperparameters settings, Function<Split, SplitData> items) {
+    return of(
+            layout,
+            settings,
+            items.apply(Split.TRAINING),
+            items.apply(Split.VALIDATION),
+            items.apply(Split.TEST))
+        .withGroups(groups);
   }
 
   /** Whether the network of the best epoch becomes the model. */
@@ -164,7 +200,7 @@ public record TrainingJob(
 
   private TrainingJob with(Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
     return new TrainingJob(
-        layout, hyperparameters, training, validation, test, state, steering, groups);
+        layout, hyperparameters, training, validation, test, state, steering, groups, networks);
   }
 
   private static void checkPosition(

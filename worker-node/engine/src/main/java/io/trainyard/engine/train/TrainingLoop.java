@@ -56,7 +56,7 @@ public final class TrainingLoop implements RunningTraining {
     this.timer = new PhaseTimer(ticker);
     this.curve = new LossCurve(job.training().items(), job.hyperparameters().batchSize());
     this.network =
-        Network.initialise(job.layout(), from.effectiveHyperparameters(job.hyperparameters()));
+        job.networks().create(job.layout(), from.effectiveHyperparameters(job.hyperparameters()));
     job.resumeFrom().map(TrainingSnapshot::network).ifPresent(this::restore);
     if (!network.isFast()) {
       listener.slowLayersUsed();

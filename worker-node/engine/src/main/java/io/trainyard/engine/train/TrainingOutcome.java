@@ -78,8 +78,7 @@ public sealed interface TrainingOutcome {
           iteration,
           trainLoss,
           validated,
-          best.flatMap(
-              was -> validated.map(now -> BestEpoch.better(Optional.empty(), was.epoch(), now))),
+          best.flatMap(was -> validated.map(now -> BestEpoch.of(was.epoch(), now))),
           tested,
           imagesPerSecond,
           hyperparameters,
@@ -88,6 +87,24 @@ public sealed interface TrainingOutcome {
               times.load(), times.train() + seconds, times.validate(), times.test(), times.save()),
           answers,
           added);
+    }
+
+    /** The course of this training, with the networks and results of another one. */
+    public Finished withModelOf(Finished other) {
+      return new Finished(
+          other.networks,
+          epochs,
+          iteration,
+          trainLoss,
+          other.validation,
+          Optional.empty(),
+          other.test,
+          imagesPerSecond,
+          hyperparameters,
+          workers,
+          phaseTimes,
+          other.heldOut,
+          other.trees);
     }
 
     /** The only network, or that of the first fold. */

@@ -1,15 +1,20 @@
 package io.trainyard.engine.trees;
 
 import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.targets.TweedieDeviance;
 import java.util.function.IntPredicate;
 
-/** Each tree fits what those before it left: of the squared error, or of the cross-entropy. */
+/**
+ * Each tree fits what those before it left: of the squared error, the Tweedie deviance or the
+ * cross-entropy.
+ */
 final class Boosting implements Ensemble {
   private final Target target;
   private final float[] wanted;
   private final int outputs;
   private final float[] start;
   private final boolean balanced;
+  private final boolean tweedie;
   private final float[] sums;
 
   Boosting(TreeRows rows, Target target, boolean balanced) {
@@ -18,6 +23,7 @@ final class Boosting implements Ensemble {
     this.outputs = target.outputs();
     this.start = hasSoftmax() ? logShares(rows) : new float[outputs];
     this.balanced = balanced;
+    this.tweedie = target.deviance().isPresent();
     this.sums = new float[wanted.length];
     for (int i = 0; i < sums.length; i++) {
       sums[i] = start[i % outputs];
@@ -58,6 +64,12 @@ final class Boosting implements Ensemble {
 
   /** The hessian of the softmax is doubled, because all its inputs move at once. */
   private void setGradients(int row, float[] answer, Gradients gradients) {
+    if (tweedie) {
+      double root = TweedieDeviance.root(sums[row]);
+      gradients.set(
+          row, 0, (float) (root - wanted[row] / root), (float) (root + wanted[row] / root) / 2);
+      return;
+    }
     System.arraycopy(sums, row * outputs, answer, 0, outputs);
     if (hasSoftmax()) {
       target.activate(answer, 0);

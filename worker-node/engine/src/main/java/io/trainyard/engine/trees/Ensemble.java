@@ -13,6 +13,11 @@ sealed interface Ensemble permits Boosting, Forest {
   /** Sets the gradients for the next tree, and returns the rows that it may use. */
   IntPredicate prepareTree(Gradients gradients);
 
+  /** The value of a leaf from the sums of its rows: a step of Newton's method. */
+  default double leaf(double gradient, double hessian, TreeSettings.Growth growth) {
+    return -growth.rate() * gradient / (hessian + growth.l2());
+  }
+
   /** Follows each tree, once its leaves have their values. */
   default void add(TreeNode root, BinnedColumn[] columns) {}
 

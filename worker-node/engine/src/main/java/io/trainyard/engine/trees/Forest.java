@@ -1,5 +1,6 @@
 package io.trainyard.engine.trees;
 
+import io.trainyard.engine.targets.Target;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
@@ -17,7 +18,13 @@ final class Forest implements Ensemble {
   /** How often a tree gets a row of each class, in the mean; empty for once. */
   private final float[] draws;
 
-  Forest(TreeRows rows, double shareOfTree, boolean balanced, SplittableRandom random) {
+  private final boolean logarithmic;
+  private final double shareOfZeros;
+
+  Forest(
+      TreeRows rows, Target target, double shareOfTree, boolean balanced, SplittableRandom random) {
+    this.logarithmic = target.deviance().isPresent();
+    this.shareOfZeros = rows.meanOf(value -> value == 0 ? 1 : 0);
     this.rows = rows;
     this.outputs = rows.wanted().length / rows.rows();
     this.shareOfTree = (float) shareOfTree;
@@ -57,6 +64,15 @@ final class Forest implements Ensemble {
       }
     }
     return row -> random.nextDouble() < drawsOf(row);
+  }
+
+  /** A leaf of zeros has no logarithm, so each gets up to one row of the usual size. */
+  @Override
+  public double leaf(double gradient, double hessian, TreeSettings.Growth growth) {
+    double prior = shareOfZeros + growth.l2();
+    return logarithmic
+        ? growth.rate() * StrictMath.log((prior - gradient) / (prior + hessian))
+        : Ensemble.super.leaf(gradient, hessian, growth);
   }
 
   private float drawsOf(int row) {

@@ -29,11 +29,11 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
   private Optional<Trees> grow(
       TreeKind kind, TreeRows rows, SplittableRandom random, BooleanSupplier stopped) {
     TreeSettings settings = new TreeSettings(rows.rows(), rows.width(), target.outputs(), folds);
-    TreeSettings.Growth growth = settings.of(kind);
+    TreeSettings.Growth growth = settings.of(kind, leastLeaf(rows));
     Ensemble ensemble =
         switch (kind) {
           case BOOSTED -> new Boosting(rows, target, balanced);
-          case FOREST -> new Forest(rows, growth.rate(), balanced, random);
+          case FOREST -> new Forest(rows, target, growth.rate(), balanced, random);
         };
     BinnedColumn[] columns = rows.binned(growth.bins(), stopped).orElse(null);
     if (columns == null) {
@@ -54,11 +54,17 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
     return Optional.of(trees.build(inputs));
   }
 
-  /** A step of Newton's method. */
+  /** The logarithm of a mean is too low unless that mean is known to about a half. */
+  private double leastLeaf(TreeRows rows) {
+    double variance =
+        target.deviance().isPresent() ? rows.meanOf(amount -> (amount - 1) * (amount - 1)) : 0;
+    return Math.max(2, Math.min(rows.rows() / 20.0, 4 * variance));
+  }
+
   private float[] values(double[] sums, TreeSettings.Growth growth, Ensemble ensemble) {
     float[] values = new float[target.outputs()];
     for (int i = 0; i < sums.length / 2; i++) {
-      values[i] = (float) (-growth.rate() * sums[2 * i] / (sums[2 * i + 1] + growth.l2()));
+      values[i] = (float) ensemble.leaf(sums[2 * i], sums[2 * i + 1], growth);
     }
     if (values.length == 2) {
       values[1] = ensemble.mirror(values[0]);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
@@ -150,6 +151,15 @@ final class TreeRows {
   /** The right outputs, row by row. */
   float[] wanted() {
     return wanted;
+  }
+
+  /** The mean of a function of the right outputs. */
+  double meanOf(DoubleUnaryOperator function) {
+    return IntStream.range(0, wanted.length)
+        .mapToDouble(i -> wanted[i])
+        .map(function)
+        .average()
+        .orElseThrow();
   }
 
   int classOf(int row) {

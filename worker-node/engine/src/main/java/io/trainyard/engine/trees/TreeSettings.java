@@ -56,7 +56,7 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
     return Math.max(USUAL_ROUNDS, Math.min(MOST_ROUNDS, rows / ROWS_OF_ROUND));
   }
 
-  Growth of(TreeKind kind) {
+  Growth of(TreeKind kind, double leastLeaf) {
     int ofLeaf = 1 + outputs + Trees.BRANCH_LENGTH;
     int leaves = Math.max(8, MOST_NUMBERS / folds / trees(kind) / ofLeaf);
     return switch (kind) {
@@ -69,7 +69,7 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
               columns(0.25),
               bins(kind),
               /* l2= */ 3,
-              /* leastWeight= */ outputs > 1 ? 0.3 : 2);
+              /* leastWeight= */ outputs > 1 ? 0.3 : leastLeaf);
       case FOREST ->
           new Growth(
               1.0 / FOREST_TREES,
@@ -79,7 +79,7 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
               columns(0.5),
               bins(kind),
               /* l2= */ 0.001,
-              /* leastWeight= */ 2);
+              /* leastWeight= */ leastLeaf);
     };
   }
 

@@ -191,6 +191,7 @@ final class AssessmentBenchmark {
             null,
             null,
             null,
+            null,
             null);
     Function<String, SplitData> data =
         splits.andThen(items -> AssessedTraining.split(items, model));

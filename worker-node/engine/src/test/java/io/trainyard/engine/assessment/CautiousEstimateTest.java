@@ -36,7 +36,8 @@ class CautiousEstimateTest {
     assertThat(found.byNewestLabels().value()).isEqualTo(0.795);
     assertThat(found.sentence())
         .startsWith("Expect about 62 % right")
-        .contains("it measures 80 % right");
+        .endsWith("test the model on new items.")
+        .doesNotContain("80 %");
     assertThat(verdict(answers, new DataChanges(firstLabels(50), Set.of(), Map.of(), null)).value())
         .isEqualTo(0.67);
   }

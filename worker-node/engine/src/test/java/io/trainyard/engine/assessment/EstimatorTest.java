@@ -105,4 +105,26 @@ class EstimatorTest {
                     new Position(Split.TEST, item), 0, wrong.test(item) ? 1 : 0, 1, 0))
         .toList();
   }
+
+  @Test
+  void copiesOfFifteenLuckyAnswersInTwentyAreNoEvidence() {
+    Judge two = new Classes(2).judge(List.of("a", "b"), Calibration.NONE);
+    List<JudgedAnswer> copies =
+        IntStream.range(0, 80)
+            .mapToObj(
+                i ->
+                    two.judge(
+                        new Position(Split.TEST, i),
+                        new double[] {i % 2},
+                        (i % 2 == 0) == (i % 20 < 15) ? new float[] {1, 0} : new float[] {0, 1}))
+            .toList();
+
+    assertThat(
+            two.followsTheLabels(new Estimator(place -> (int) place.index(), two).thinned(copies)))
+        .isTrue();
+    assertThat(
+            two.followsTheLabels(
+                new Estimator(place -> (int) place.index() % 20, two).thinned(copies)))
+        .isFalse();
+  }
 }

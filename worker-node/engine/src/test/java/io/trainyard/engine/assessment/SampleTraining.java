@@ -143,6 +143,7 @@ final class SampleTraining {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -103,6 +103,7 @@ final class RecordedRun {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -9,16 +9,23 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TemporaryFolder;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.graph.Parameter;
+import io.trainyard.engine.tuning.TunableEncoder;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
@@ -140,6 +147,103 @@ class PublishersCodeIT {
             "chronos-2: %.2f s, PyTorch %.2f s%n",
             nanos / 1e9, reference.get("seconds").asDouble());
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MINILM, 2", "MULTILINGUAL_MINILM, 1"})
+  void textsGetPyTorchsGradients(Encoder encoder, int columns) throws Exception {
+    List<List<String>> texts =
+        IntStream.range(0, columns)
+            .mapToObj(column -> SampleItems.TEXTS.subList(3 * column, 3 * column + 4))
+            .toList();
+    List<ItemContent> items =
+        IntStream.range(0, 4)
+            .mapToObj(
+                row ->
+                    new ItemContent(
+                        Arrays.copyOf(new float[] {row}, columns),
+                        texts.stream().map(column -> column.get(row)).toList()))
+            .toList();
+    compareGradients(
+        new TextEmbedding(Optional.of(encoder), SampleItems.table(columns)),
+        items,
+        texts,
+        List.of());
+  }
+
+  @Test
+  void picturesGetPyTorchsGradients() throws Exception {
+    ItemShape shape = ItemShape.of(56, 224, 3);
+    compareGradients(
+        new PictureEmbedding(Encoder.DINOV2_SMALL, shape),
+        List.of(SampleItems.pictureItem(shape, 0), SampleItems.pictureItem(shape, 1)),
+        List.of(List.of(png(shape, 0), png(shape, 1))),
+        List.of(56, 224));
+  }
+
+  private void compareGradients(
+      Embedding whole, List<ItemContent> items, List<List<String>> columns, List<Integer> sides)
+      throws Exception {
+    SplitEncoder split = SplitEncoder.of(whole).orElseThrow();
+    int[] all = IntStream.range(0, items.size()).toArray();
+    try (TunableEncoder own =
+        new TunableEncoder(
+            split, List.of(8, 3), WEIGHTS, items::get, new TemporaryFolder(folder, 0))) {
+      FloatBuffer values = FloatBuffer.allocate(Parameter.sizeOf(own.parameters()));
+      new Random(1)
+          .doubles(values.capacity(), -0.03, 0.03)
+          .forEach(value -> values.put((float) value));
+      own.setParameters(values.array());
+      own.prepareFeatures(all);
+      List<float[]> numbers =
+          IntStream.of(all)
+              .mapToObj(
+                  item -> Arrays.copyOf(own.features(item), whole.size() - 384 * columns.size()))
+              .toList();
+      JsonNode theirs =
+          reference(
+              "lora.py",
+              split.encoder(),
+              Map.of(
+                  "items",
+                  columns,
+                  "sides",
+                  sides,
+                  "numbers",
+                  numbers,
+                  "units",
+                  List.of(whole.size(), 8, 3),
+                  "parameters",
+                  values.array()));
+
+      assertClose(
+          own.parameters(), own.gradient(all, (outputs, item) -> {}), theirs.get("gradient"));
+      int size = Parameter.sizeOf(Adapters.parametersOf(split.encoder()));
+      Adapters adapters =
+          new Adapters(
+              split.encoder(), FloatArray.of(values.array()).slice(values.capacity() - size, size));
+      try (Embedder merged = new AdaptedEmbedding(whole, adapters).open(WEIGHTS)) {
+        float[] served = merged.embed(items.subList(0, 1))[0];
+        IntStream.range(0, served.length).filter(split::ignores).forEach(at -> served[at] = 0);
+        assertThat(served)
+            .as("with merged adapters")
+            .containsExactly(own.features(0), within(1e-3f));
+      }
+    }
+  }
+
+  private static void assertClose(List<Parameter> parameters, float[] own, JsonNode theirs) {
+    assertThat(theirs.size()).isEqualTo(own.length);
+    int at = 0;
+    for (Parameter parameter : parameters) {
+      double errors = 0;
+      double squares = 0;
+      for (int end = at + parameter.size(); at < end; at++) {
+        errors += Math.pow(own[at] - theirs.get(at).asDouble(), 2);
+        squares += Math.pow(theirs.get(at).asDouble(), 2);
+      }
+      assertThat(Math.sqrt(errors / squares)).as(parameter.name()).isBetween(0.0, 1e-3);
     }
   }
 

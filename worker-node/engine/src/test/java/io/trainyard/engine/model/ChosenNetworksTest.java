@@ -128,6 +128,7 @@ class ChosenNetworksTest {
         null,
         null,
         null,
+        null,
         null);
   }
 }

@@ -99,6 +99,7 @@ class ModelFileTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -56,6 +56,7 @@ class ModelProvenanceTest {
             null,
             null,
             null,
+            null,
             null);
 
     assertThatIllegalArgumentException().isThrownBy(provenance::layout);

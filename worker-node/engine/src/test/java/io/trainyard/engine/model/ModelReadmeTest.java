@@ -290,22 +290,15 @@ class ModelReadmeTest {
   /** Random weights tell items apart as well as trained ones. */
   private static TrainedModel untrained(List<Integer> shape, Preparation preparation) {
     ModelProvenance provenance =
-        new ModelProvenance(
-            ModelType.MLP,
-            "0f".repeat(32),
-            false,
-            shape,
-            3,
-            List.of("cat", "dog", "emu"),
-            new Hyperparameters(1, 8, 0.001, 7),
-            1,
-            3,
-            SoftwareVersions.current(),
-            preparation,
-            null,
-            null,
-            null,
-            null);
+        ModelProvenance.untrained(
+                ModelType.MLP,
+                "0f".repeat(32),
+                false,
+                shape,
+                List.of("cat", "dog", "emu"),
+                new Hyperparameters(1, 8, 0.001, 7),
+                preparation)
+            .withProgress(new Hyperparameters(1, 8, 0.001, 7), 1, 3);
     return new TrainedModel(
         List.of(Network.initialise(provenance.layout(), provenance.hyperparameters())), provenance);
   }

@@ -9,7 +9,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.model.architecture.NetworkArchitecture;
+import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.Numbers;
@@ -19,7 +19,6 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class NumberLearningTest {
   private static final NumberLabel LABEL =
@@ -39,8 +38,9 @@ class NumberLearningTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"plain", "tabular"})
-  void theFastPathLearnsLikeDl4j(String recipe) {
+  @CsvSource({"plain, typical", "tabular, typical", "plain, expected"})
+  void theFastPathLearnsLikeDl4j(String recipe, String answer) {
+    NumberLabel skewed = new NumberLabel(5, LABEL.levels(), LABEL.targets());
     Hyperparameters settings =
         new Hyperparameters(
             1,
@@ -52,7 +52,7 @@ class NumberLearningTest {
         new NetworkLayout(
             ModelType.MLP,
             ItemShape.of(1),
-            NUMBERS,
+            Numbers.of(skewed, answer),
             NetworkArchitecture.of(ModelType.MLP, settings));
     Network fast = Network.initialise(layout, settings);
     Network reference = Network.withDl4jLayers(layout, settings);

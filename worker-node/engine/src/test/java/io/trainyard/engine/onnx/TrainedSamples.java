@@ -111,6 +111,7 @@ final class TrainedSamples {
         null,
         null,
         null,
+        null,
         null);
   }
 }

@@ -132,7 +132,7 @@ class TagsTest {
         new Calibration(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
 
     assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
-    assertThat(TWO.testScore(TWO.evaluate(all), all, low).value()).isEqualTo(2 / 3.0);
+    assertThat(TWO.calibrated(TWO.evaluate(all), all, low).score().value()).isEqualTo(2 / 3.0);
   }
 
   @Test

@@ -11,10 +11,12 @@ import org.junit.jupiter.api.Test;
 class NumberJudgeTest {
   private static final Judge JUDGE =
       new NumberJudge(
-          new NumberLabel(
-              0,
-              new NumberLabel.Levels(0, 100, 50, 20),
-              new NumberLabel.Targets(0, 100, null, 50, 5)));
+          new Numbers(
+              new NumberLabel(
+                  0,
+                  new NumberLabel.Levels(0, 100, 50, 20),
+                  new NumberLabel.Targets(0, 100, null, 50, 5))),
+          Calibration.NONE);
 
   @Test
   void ofALabelThatIsMostlyZeroOnlyAWildValueIsDoubtful() {

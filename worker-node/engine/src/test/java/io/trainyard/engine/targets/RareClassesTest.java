@@ -50,7 +50,7 @@ class RareClassesTest {
     assertThat(estimate.beatsBaseline()).isTrue();
     assertThat(estimate.sentence())
         .matches(
-            "With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \""
+            "Without a threshold, it misses most cases of .* With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \""
                 + name
                 + "\"; 1 in \\d alarms is true.*");
     assertThat(Objects.requireNonNull(JUDGE.curve(answers)).nearest(threshold).recall())

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunSpec;
@@ -30,6 +31,7 @@ public final class DatasetCompatibility {
   public static void check(RunSpec spec, TrainingData data) {
     DatasetView dataset = data.view();
     Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data::fits));
+    FineTuningChoice.check(spec, data);
     checkShape(spec, data);
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {
@@ -40,17 +42,21 @@ public final class DatasetCompatibility {
           batch);
     }
     new FoldChoice(data).check(spec);
-    if (dataset.tagLabel() != null && spec.hyperparameters().trees()) {
-      throw unsuitable(ReasonCode.SETTING_NOT_WITH_TAGS, HyperparameterCatalog.TREES.key());
-    }
-    if (dataset.tagLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
-      throw unsuitable(ReasonCode.SETTING_NOT_WITH_TAGS, HyperparameterCatalog.CLASS_WEIGHTS.key());
+    checkLabel(spec, LabelType.of(dataset));
+    if (data.kind().wholeTables().isPresent() && isChosen(spec, HyperparameterCatalog.ANSWER)) {
+      throw unsuitable(ReasonCode.SETTING_NEEDS_NUMBER, HyperparameterCatalog.ANSWER.key());
     }
     new TreeChoice(data).check(spec);
     checkValidation(spec, dataset);
     checkAugmentation(spec, data);
-    if (dataset.numberLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
-      throw unsuitable(ReasonCode.SETTING_NEEDS_CLASSES, HyperparameterCatalog.CLASS_WEIGHTS.key());
+  }
+
+  private static void checkLabel(RunSpec spec, LabelType label) {
+    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
+      Optional<ReasonCode> obstacle = label.obstacleTo(setting);
+      if (obstacle.isPresent() && isChosen(spec, setting)) {
+        throw unsuitable(obstacle.get(), setting.key());
+      }
     }
   }
 
@@ -103,13 +109,14 @@ public final class DatasetCompatibility {
   }
 
   /** Whether the run has another value than the default. */
-  private static <T> boolean isChosen(RunSpec spec, HyperparameterDefinition<T> hyperparameter) {
-    return !hyperparameter
+  static <T> boolean isChosen(RunSpec spec, HyperparameterDefinition<T> hyperparameter) {
+    return hyperparameter
         .defaultOf(spec.model())
-        .equals(Optional.of(spec.hyperparameters().get(hyperparameter, spec.model())));
+        .filter(usual -> !usual.equals(spec.hyperparameters().get(hyperparameter, spec.model())))
+        .isPresent();
   }
 
-  private static TrainyardException unsuitable(ReasonCode reason, String key, Object... details) {
+  static TrainyardException unsuitable(ReasonCode reason, String key, Object... details) {
     return TrainyardException.ofField(
         ErrorCode.INVALID_HYPERPARAMETER, key, CodedReason.of(reason, key), details);
   }

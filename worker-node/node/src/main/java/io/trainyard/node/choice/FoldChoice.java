@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -18,7 +19,7 @@ import io.trainyard.engine.train.folds.FoldLearner;
 import java.util.List;
 
 /** Decides whether a run on a dataset gets folds, and checks those that a user asks for. */
-record FoldChoice(TrainingData data) {
+public record FoldChoice(TrainingData data) {
   private static final int USUAL_FOLDS = 5;
 
   /** With more training and validation items, one network is nearly as good as five. */
@@ -36,18 +37,16 @@ record FoldChoice(TrainingData data) {
     boolean fast =
         data.kind().folds() != ModelKind.Folds.WITH_ENCODER
             || Encoder.inFrontOf(effective).isPresent();
-    long items = data.view().trainingItems() + data.view().validationItems();
+
     if (!fast
         || data.kind().folds() == ModelKind.Folds.NEVER
-        || items > MOST_ITEMS
+        || isLarge(data.manifest())
+        || effective.fineTunes()
         || given.values().containsKey(HyperparameterCatalog.FOLDS.key())) {
       return chosen;
     }
-    NetworkLayout layout = data.layout(chosen.model(), effective);
-    long folds =
-        Math.min(USUAL_FOLDS, Math.min(data.manifest().maxFolds(), FoldLearner.mostFolds(layout)));
-    boolean held = data.view().items() * layout.itemShape().size() <= MOST_NUMBERS;
-    return folds < 2 || !held
+    long folds = usual(data.manifest(), data.layout(chosen.model(), effective));
+    return folds == 1
         ? chosen
         : with(
             chosen,
@@ -56,7 +55,20 @@ record FoldChoice(TrainingData data) {
             CodedReason.of(ReasonCode.TRAINS_FOLDS, folds));
   }
 
-  /** The same for the defaults of a model type that the user has named. */
+  /** The folds that suit a dataset and a quick network; 1 for none. */
+  public static long usual(DatasetManifest manifest, NetworkLayout layout) {
+    long folds =
+        Math.min(USUAL_FOLDS, Math.min(manifest.maxFolds(), FoldLearner.mostFolds(layout)));
+    return isLarge(manifest) || manifest.items() * layout.itemShape().size() > MOST_NUMBERS
+        ? 1
+        : Math.max(1, folds);
+  }
+
+  private static boolean isLarge(DatasetManifest manifest) {
+    return manifest.training().items() + manifest.validation().items() > MOST_ITEMS;
+  }
+
+  /** Adds folds to the defaults of a model type that the user has named. */
   Hyperparameters addTo(
       ModelType model, Hyperparameters usual, GivenSettings given, Hyperparameters effective) {
     return addTo(new Recommendation(model, usual, ModelChoice.of(List.of())), given, effective)

@@ -67,6 +67,11 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return encoderText().equals(Encoder.NONE);
   }
 
+  /** Whether it is given, or among the values that a search tries. */
+  boolean wantsFineTuning() {
+    return String.valueOf(values.get(HyperparameterCatalog.FINE_TUNE.key())).contains("true");
+  }
+
   boolean hasRecipe() {
     return values.containsKey(HyperparameterCatalog.RECIPE.key());
   }

@@ -22,6 +22,10 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   private static final int ENOUGH_PIXELS = 128;
 
   Recommendation choose(GivenSettings given) {
+    return new AnswerChoice(data).addTo(model(given), given);
+  }
+
+  private Recommendation model(GivenSettings given) {
     Optional<Encoder> wanted = given.encoderInFront();
     if (wanted.isPresent()) {
       return withEncoder(
@@ -123,7 +127,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     return data.kind().inPlaceOfEncoder().map(CodedReason::of).map(chosen::because).orElse(chosen);
   }
 
-  private CodedReason encodingTime(Encoder encoder) {
+  CodedReason encodingTime(Encoder encoder) {
     long items = data.view().items();
     Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
     double seconds = embedding.seconds(items, cluster.threads().free());

@@ -39,6 +39,9 @@ public record RunSettings(ClusterResources cluster) {
       TaskRequest request,
       GivenSettings given,
       @Nullable TrainingData data) {
+    if (given.wantsFineTuning()) {
+      return fineTuning(model, request, given, data);
+    }
     if (data == null) {
       given.encoder().ifPresent(RunSettings::checkForMnist);
     }
@@ -60,6 +63,23 @@ public record RunSettings(ClusterResources cluster) {
       chosen = new FoldChoice(data).addTo(chosen, given, withoutFolds.hyperparameters());
     }
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
+  }
+
+  private RunSpec fineTuning(
+      @Nullable ModelType model,
+      TaskRequest request,
+      GivenSettings given,
+      @Nullable TrainingData data) {
+    if (given.ofTrials()) {
+      // Its trials would be ranked by networks that they may not keep.
+      throw FineTuningChoice.refusal(
+          "A search cannot fine-tune. Clone a fine-tuned run with other settings instead.");
+    } else if (model != null && model != ModelType.MLP) {
+      throw FineTuningChoice.withoutEncoder();
+    } else if (data == null) {
+      throw FineTuningChoice.refusal("Fine-tuning needs a stored dataset of texts or pictures.");
+    }
+    return new FineTuningChoice(data, cluster).complete(request, given);
   }
 
   private static RunSpec withFolds(

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -12,8 +13,9 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.kind.ModelKinds;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.Optional;
 
@@ -54,6 +56,10 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return kind().embedding(model, settings, shape());
   }
 
+  Optional<SplitEncoder> splitEncoder(Hyperparameters settings) {
+    return embedding(ModelType.MLP, settings).flatMap(SplitEncoder::of);
+  }
+
   boolean fits(Encoder encoder) {
     return kind().offers(encoder.input(), shape());
   }
@@ -79,10 +85,10 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
             || (preparation != null && preparation.derivesInputs())
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));
-    LabelKind other = view.tagLabel() == null ? null : LabelKind.TAGS;
+    LabelKind label = LabelType.of(view).kind();
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
-        .withPredict(view.numberLabel() == null ? other : LabelKind.NUMBER)
+        .withPredict(label == LabelKind.CLASSES ? null : label)
         .withNewerDataset(derived ? true : null);
   }
 }

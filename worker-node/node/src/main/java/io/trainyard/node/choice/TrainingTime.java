@@ -3,15 +3,18 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Estimates how long runs take, from the operations that their networks need. */
 record TrainingTime(TrainingData data, ClusterResources cluster) {
@@ -35,6 +38,9 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private static final double MOST_TREE_SECONDS = 60;
 
+  /** A step of fine-tuning takes as long as so many forward passes. */
+  private static final double PASSES_OF_A_STEP = 2.5;
+
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
     for (ModelDefaultsView one : models) {
@@ -45,7 +51,34 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
     }
     // The recommendation for a dataset that no model can learn has no network to count.
     long recommended = fromScratch.isEmpty() ? 0 : seconds(best.model(), best.hyperparameters());
-    return new ExpectedTimes(recommended, fromScratch);
+    return new ExpectedTimes(
+        recommended,
+        fromScratch,
+        FineTuningChoice.encoders()
+            .filter(
+                encoder ->
+                    !fromScratch.isEmpty()
+                        && data.fits(encoder)
+                        && FineTuningChoice.canCompare(data))
+            .collect(
+                Collectors.toMap(
+                    Encoder::key,
+                    encoder -> ofFineTuning(FineTuningRecipe.inPlaceOf(data.defaults(encoder))))));
+  }
+
+  /** Without the embeddings of the frozen encoder. Helpers share only the training items. */
+  long ofFineTuning(Hyperparameters settings) {
+    SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
+    double passes = 1 + encoder.tailShare() * (PASSES_OF_A_STEP * settings.epochs() - 1);
+    ClusterThreads threads = cluster.threads();
+    long learned = data.view().trainingItems();
+    return 2 * OTHER_SECONDS
+        + Math.round(
+            passes
+                    * encoder
+                        .whole()
+                        .seconds(learned, Math.min(threads.all(), settings.batchSize() / 2))
+                + encoder.whole().seconds(data.view().items() - learned, threads.ofOneComputer()));
   }
 
   private long seconds(ModelType model, Hyperparameters settings) {

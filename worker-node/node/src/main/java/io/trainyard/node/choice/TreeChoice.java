@@ -4,6 +4,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -38,7 +39,7 @@ record TreeChoice(TrainingData data) {
   private boolean fit(Hyperparameters settings) {
     int columns = data.kind().columns().size();
     return columns > 0
-        && data.view().tagLabel() == null
+        && LabelType.of(data.view()).obstacleTo(HyperparameterCatalog.TREES).isEmpty()
         && columns <= MOST_COLUMNS
         && data.view().classes() <= MOST_CLASSES
         && data.embedding(ModelType.MLP, settings).isEmpty();

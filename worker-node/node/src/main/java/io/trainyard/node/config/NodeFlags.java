@@ -65,6 +65,11 @@ public final class NodeFlags {
    */
   public static NodeFlags parse(String... arguments) {
     NodeFlags flags = new NodeFlags();
+    // The supervisor's call skips picocli, whose classes are too old for a class archive.
+    if (arguments.length == 2 && arguments[0].equals("--role") && !arguments[1].startsWith("-")) {
+      flags.role = arguments[1];
+      return flags;
+    }
     try {
       new CommandLine(flags).parseArgs(arguments);
       return flags;

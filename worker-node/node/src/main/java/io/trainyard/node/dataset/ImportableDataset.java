@@ -6,11 +6,12 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
@@ -136,12 +137,10 @@ public record ImportableDataset(
     require(
         manifest.labels().stream().flatMapToInt(String::codePoints).allMatch(Words::isPrintable),
         "a label has characters that cannot be printed");
+    boolean number = LabelType.of(manifest) instanceof OneNumber;
+    require(!number || manifest.classes() == 1, "it has both classes and a number as its label");
     require(
-        NumberLabel.of(manifest.preparation()) == null || manifest.classes() == 1,
-        "it has both classes and a number as its label");
-    require(
-        manifest.labelFloats() == null
-            || (manifest.labelFloats() == 1 && NumberLabel.of(manifest.preparation()) != null),
+        manifest.labelFloats() == null || (manifest.labelFloats() == 1 && number),
         "its labels do not fit what it predicts");
     var features = manifest.features();
     require(
@@ -173,7 +172,7 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        if (TagLabel.of(manifest.preparation()) == null) {
+        if (LabelKind.of(manifest.preparation()) != LabelKind.TAGS) {
           classItems[chunk.label(i)] += times;
         } else {
           for (int tag = 0; tag < classItems.length; tag++) {

@@ -1,10 +1,9 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.dataset.loading.SplitChunks;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,10 +103,6 @@ public final class ItemIndex {
 
   /** An answer as users see it, from the indices of its class or tags, or its number. */
   public String text(List<Double> answer, List<Double> label) {
-    return NumberLabel.of(items.manifest().preparation()) != null
-        ? Words.answer(answer.get(0), label.get(0))
-        : answer.stream()
-            .map(index -> items.manifest().labels().get(index.intValue()))
-            .collect(Collectors.joining(TagLabel.JOINER));
+    return LabelType.of(items.manifest()).answerText(answer, label);
   }
 }

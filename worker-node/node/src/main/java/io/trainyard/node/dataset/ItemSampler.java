@@ -2,9 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
@@ -18,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
 public final class ItemSampler {
@@ -36,7 +33,8 @@ public final class ItemSampler {
       ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
       items.read(index, bytes);
       String label =
-          labelText(dataset.balance().names(), dataset.preparation(), items.labelValues(index));
+          LabelType.of(dataset.preparation(), dataset.balance().names())
+              .text(items.labelValues(index));
       StoredItem item = new StoredItem(items.itemShape(), bytes.flip(), List.of());
       samples.add(kind.sample(label, item, PICTURE_SIDE));
     }
@@ -67,16 +65,7 @@ public final class ItemSampler {
         IntStream.range(0, LabelCodec.of(manifest).values())
             .mapToDouble(value -> chunk.labelValue(index, value))
             .toArray();
-    String label = labelText(manifest.labels(), manifest.preparation(), values);
+    String label = LabelType.of(manifest).text(values);
     return DataKinds.of(manifest).sample(label, StoredItem.of(chunk, index, manifest), pictureSide);
-  }
-
-  private static String labelText(
-      List<String> labels, @Nullable Preparation preparation, double[] label) {
-    if (TagLabel.of(preparation) != null) {
-      return TagLabel.textOf(labels, label);
-    }
-    NumberLabel number = NumberLabel.of(preparation);
-    return number == null ? labels.get((int) label[0]) : number.textOf(label[0]);
   }
 }

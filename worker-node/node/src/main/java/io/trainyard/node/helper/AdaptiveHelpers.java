@@ -8,7 +8,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.OwnerSpeed;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLength;
+import io.trainyard.engine.train.parallel.ShareLimits;
 import io.trainyard.engine.train.parallel.SharePlanner;
 import io.trainyard.engine.train.parallel.SharePlanner.Pace;
 import io.trainyard.engine.train.parallel.SharePlanner.Plan;
@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * for as long as it shortens the run. For the training thread.
  */
 public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
-  private static final int TRIAL_ITERATIONS = 12;
 
   /** Networks drift apart fastest at first, so rounds start with this length and then grow. */
   private static final int FIRST_LENGTH = 20;
@@ -67,8 +66,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
     this.job = job;
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
     this.roster = new HelperRoster(connection, mostWorkers - 1, data.window(), ledger, nanoTime);
-    this.speed =
-        new OwnerSpeed(data.batchSize(), RoundLength.of(job.layout(), data.batchSize(), 2));
+    this.speed = new OwnerSpeed(data.batchSize(), ShareLimits.of(job, 2));
     this.answers = answers;
     this.ledger = ledger;
     this.listener = listener;
@@ -138,12 +136,13 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   }
 
   /** Batches that are behind the owner, so that a helper which streams them need not go back. */
-  private static Round trialBefore(Round next) {
+  private Round trialBefore(Round next) {
+    int iterations = ShareLimits.of(job, 2).trialIterations();
     return new Round(
         next.epoch(),
-        Math.max(0, next.firstIteration() - TRIAL_ITERATIONS),
+        Math.max(0, next.firstIteration() - iterations),
         2,
-        Collections.nCopies(TRIAL_ITERATIONS, next.learningRates().get(0)));
+        Collections.nCopies(iterations, next.learningRates().get(0)));
   }
 
   @Override

@@ -56,8 +56,11 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
   void ask(Pace owner, List<Pace> helpers, FloatArray parameters, int epochs) {
     int items = Assessor.learnedItems(job, epochs);
     List<Pace> asked = helpers.stream().filter(helper -> pays(owner, helper, items)).toList();
-    // Trees are the better work for helpers.
-    if (asked.isEmpty() || (long) items * outputs > MOST_NUMBERS || job.hyperparameters().trees()) {
+    // Trees are the better work for helpers, and fine-tuning needs embeddings instead of answers.
+    if (asked.isEmpty()
+        || (long) items * outputs > MOST_NUMBERS
+        || job.hyperparameters().trees()
+        || job.hyperparameters().fineTunes()) {
       return;
     }
     answers = new float[items * outputs];

@@ -41,7 +41,7 @@ public record HelperTraining(
 
   private static HelperTraining of(
       HelperDatasetInfo data, Hyperparameters settings, LongSupplier nanoTime) {
-    Network network = Network.initialise(data.layout(), settings);
+    Network network = data.networks().create(data.layout(), settings);
     WorkerShareLearner learner =
         new WorkerShareLearner(network, data.training(), settings, new PhaseTimer(nanoTime));
     return new HelperTraining(
@@ -51,6 +51,7 @@ public record HelperTraining(
         () -> {
           learner.close();
           network.release();
+          data.release().run();
         });
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.ShareLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkerLimit(int most, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
-
-  /** With fewer items per worker, small steps would take longer than they save. */
-  private static final int FEWEST_ITEMS = 12;
 
   /** A round ends with its epoch, so an epoch needs the iterations of one. */
   private static final int FEWEST_ITERATIONS = 20;
@@ -46,7 +44,10 @@ public record WorkerLimit(int most, boolean fixed) {
     return isShort(job)
         ? ONE
         : new WorkerLimit(
-            (int) Math.min(1 + replicas, Math.max(1, batchSize / FEWEST_ITEMS)), false);
+            (int)
+                Math.min(
+                    1 + replicas, Math.max(1, batchSize / ShareLimits.of(job, 2).itemsPerWorker())),
+            false);
   }
 
   private static boolean isShort(TrainingJob job) {
@@ -55,6 +56,8 @@ public record WorkerLimit(int most, boolean fixed) {
             * job.training().items()
             * job.hyperparameters().epochs();
     return job.iterationsPerEpoch() < FEWEST_ITERATIONS
-        || (job.layout().itemShape().rank() == 1 && work < LEAST_WORK_OF_TABLE);
+        || (job.layout().itemShape().rank() == 1
+            && !job.hyperparameters().fineTunes()
+            && work < LEAST_WORK_OF_TABLE);
   }
 }

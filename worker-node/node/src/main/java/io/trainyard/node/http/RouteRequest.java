@@ -5,6 +5,7 @@ import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.service.Predictor;
 import io.vertx.core.MultiMap;
@@ -89,6 +90,14 @@ public record RouteRequest(
       throw outOfBounds(name, text, "true or false", null);
     }
     return text.equals("true");
+  }
+
+  /** How a request for predictions wants its rows to be read. */
+  public Predictor.RowOptions rowOptions() {
+    DateOrder given = booleanParameter("dayFirst") ? DateOrder.DAY_FIRST : DateOrder.MONTH_FIRST;
+    return new Predictor.RowOptions(
+        booleanParameter("strict"),
+        queryParameter("dayFirst").isPresent() ? given : DateOrder.AS_TRAINED);
   }
 
   /** A query parameter that must be the name of an enum constant, in upper or lower case. */

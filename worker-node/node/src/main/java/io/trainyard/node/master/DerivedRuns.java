@@ -7,6 +7,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.FineTuningRecipe;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
@@ -72,10 +74,24 @@ record DerivedRuns(Datasets datasets) {
   /** Changed settings, from the beginning. The parent may be in any state. */
   NewRun cloneRun(Run parent, CloneRequest changes) {
     ModelType model = changes.modelOr(parent.spec().model());
-    TaskRequest request = changes.over(requestOf(parent, model));
+    TaskRequest request = changes.over(requestOf(parent, model, settingsToChange(parent, changes)));
     RunSpec spec = request.toSpec(model).derivedFrom(parent.spec());
     return new NewRun(
         spec, spec.dataset(), new Lineage(parent.id(), Kind.CLONE), null, request.priority());
+  }
+
+  /** The settings for a frozen encoder do not suit one that learns, nor the other way round. */
+  private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
+    Hyperparameters settings = parent.spec().hyperparameters();
+    Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
+    if (wanted == null || wanted.equals(settings.fineTunes())) {
+      return settings;
+    } else if (!settings.fineTunes()) {
+      return FineTuningRecipe.inPlaceOf(settings);
+    }
+    DatasetView data =
+        datasets.find(Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent)));
+    return FineTuningRecipe.frozen(settings, data.trainingItems(), data.classes());
   }
 
   private NewRun newRun(
@@ -97,8 +113,7 @@ record DerivedRuns(Datasets datasets) {
   }
 
   /** Leaves out hyperparameters that the model type of the new run does not have. */
-  private TaskRequest requestOf(Run parent, ModelType model) {
-    Hyperparameters settings = parent.spec().hyperparameters();
+  private TaskRequest requestOf(Run parent, ModelType model, Hyperparameters settings) {
     return new TaskRequest(
         datasetOf(parent),
         settings.epochs(),
@@ -193,6 +208,10 @@ record DerivedRuns(Datasets datasets) {
   }
 
   private static Checkpoint model(Run parent, RunResult result) {
+    if (result.keptFrozenEncoder()) {
+      throw illegalTransition(
+          parent, "it has kept the frozen encoder; clone it with more epochs instead");
+    }
     if (parent.modelRemoved()) {
       throw illegalTransition(
               parent, "its model has been removed, so there is nothing to continue from")

@@ -15,8 +15,10 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.messaging.Journal;
@@ -28,14 +30,28 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists, labels, copies and removes trained models. Blocking; safe for use by any thread. */
 public record ModelService(
-    Journal journal, StoredFiles files, Consumer<String> deleteFile, OnnxWriter onnx)
+    Journal journal,
+    StoredFiles files,
+    Consumer<String> deleteFile,
+    OnnxWriter onnx,
+    ThresholdEstimates estimates)
     implements Models {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ModelService.class);
+
+  /** Measures a model at a threshold; null if no item was held out. */
+  public interface ThresholdEstimates {
+    @Nullable Estimate at(Run run, double threshold) throws IOException;
+  }
 
   /** Converts stored models. */
   public interface OnnxWriter {
@@ -117,13 +133,39 @@ public record ModelService(
   }
 
   @Override
-  public ModelView setThreshold(String model, Threshold threshold) {
+  public synchronized ModelView setThreshold(String model, Threshold threshold) {
     Run run = new ModelResolver(journal.registry()).runWithModel(model);
     if (resultOf(run).confusion().size() != 2) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "threshold", "Only a model of two classes has a threshold.");
     }
-    return appendAndView(run, Annotated.ofThreshold(run.id(), threshold.threshold()));
+    return appendAndView(run, measured(run, threshold.threshold()));
+  }
+
+  /** Gives the thresholds that were imported, or stored before 0.5.0, their estimates. */
+  public synchronized void measureThresholds() {
+    for (Run run : runsWithModels().toList()) {
+      Double threshold = run.annotations().threshold();
+      if (threshold != null && run.annotations().estimate() == null) {
+        Annotated event = measured(run, threshold);
+        // The run may have changed meanwhile.
+        if (event.estimate() != null
+            && journal.registry().find(run.id()).equals(Optional.of(run))) {
+          new RunRequestAppender(journal).append(event);
+        }
+      }
+    }
+  }
+
+  /** A threshold acts without its estimate, too, which {@link #measureThresholds} adds later. */
+  private Annotated measured(Run run, double threshold) {
+    Annotated event = Annotated.ofThreshold(run.id(), threshold);
+    try {
+      return threshold == Threshold.EVEN ? event : event.withEstimate(estimates.at(run, threshold));
+    } catch (IOException | TrainyardException e) {
+      LOG.atWarn().setCause(e).addKeyValue("run", run.id()).log("a threshold has no estimate yet");
+      return event;
+    }
   }
 
   private ModelView appendAndView(Run run, RunEvent event) {
@@ -196,9 +238,7 @@ public record ModelService(
         run.spec().model(),
         run.datasetId() == null ? "" : run.datasetId(),
         run.spec().dataset(),
-        result.lacksTrees()
-            ? run.spec().hyperparameters().without(HyperparameterCatalog.TREES)
-            : run.spec().hyperparameters(),
+        ofModel(run.spec().hyperparameters(), result),
         result.epochs(),
         result.testAccuracy(),
         result.parameters(),
@@ -207,6 +247,14 @@ public record ModelService(
         registry.labelsOf(run.id()),
         Score.errorOf(result.testScore()),
         run.annotations().threshold(),
-        result.withEstimate().estimate());
+        run.annotations().applyTo(result).estimate());
+  }
+
+  /** Without what the run was asked for, and its model lacks. */
+  private static Hyperparameters ofModel(Hyperparameters asked, RunResult result) {
+    if (result.keptFrozenEncoder()) {
+      return asked.without(HyperparameterCatalog.FINE_TUNE);
+    }
+    return result.lacksTrees() ? asked.without(HyperparameterCatalog.TREES) : asked;
   }
 }

@@ -29,7 +29,11 @@ public record StoredModelOnnxWriter(
   public void write(String modelId, @Nullable Double threshold, OutputStream out)
       throws IOException {
     ModelParameters model = withFile(modelId, ModelFile::readParameters).withThreshold(threshold);
-    OnnxPackage.write(model, preparations.apply(model.provenance()), weights, out);
+    WeightsSource own =
+        model.provenance().tunedEncoder().isEmpty()
+            ? weights
+            : withFile(modelId, file -> weights.with(ModelFile.readAdapters(file)));
+    OnnxPackage.write(model, preparations.apply(model.provenance()), own, out);
   }
 
   @Override

@@ -190,6 +190,7 @@ public final class SubmissionService {
         model == null
             || request.epochs() == null
             || request.batchSize() == null
+            || request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key())
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     Optional<TrainingData> known = datasets.find(request.datasetOrDefault(), needsDefaults);

@@ -45,7 +45,7 @@ public record Reports(
     Assessment assessment =
         model == null
             ? Assessment.of(result, dataset == null ? List.of() : dataset.labels())
-            : assessments.assessment(run.runId(), Assessment.DEFAULT_ITEMS, 0);
+            : assessments.assessment(run.runId(), Assessment.DEFAULT_ITEMS, 0).current();
     return ReportPage.of(new ReportContent(run, dataset, model, assessment, epochs(run)), version);
   }
 

@@ -69,7 +69,7 @@ final class ImportRules {
         submission,
         new RunStatus(end, view.since(), view.reason()),
         new RunAnnotations(
-            view.name(), view.tags(), view.notes(), view.archived(), event.run().threshold()),
+            view.name(), view.tags(), view.notes(), view.archived(), event.run().threshold(), null),
         view.priority(),
         view.datasetId(),
         attempts,

@@ -1,7 +1,10 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
@@ -9,6 +12,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
@@ -36,7 +40,8 @@ public record Run(
 
   static Run submitted(Submission submission, int priority, RunStatus status) {
     RunAnnotations annotations =
-        new RunAnnotations(submission.spec().name(), submission.spec().tags(), null, false, null);
+        new RunAnnotations(
+            submission.spec().name(), submission.spec().tags(), null, false, null, null);
     return new Run(
         submission,
         status,
@@ -100,6 +105,26 @@ public record Run(
   /** Null unless it has succeeded. */
   public @Nullable RunResult result() {
     return phase() instanceof RunPhase.Succeeded succeeded ? succeeded.result() : null;
+  }
+
+  /** As users see it: with an estimate, and while it has its model, with that for the threshold. */
+  public @Nullable RunResult shownResult() {
+    RunResult stored = result();
+    return stored == null ? null : hasModel() ? annotations.applyTo(stored) : stored.withEstimate();
+  }
+
+  /** Without its threshold, whose estimate older versions would refuse in an export. */
+  public Run asTrained() {
+    return with(annotations.with(JournalEvent.Annotated.ofThreshold(id(), Threshold.EVEN)));
+  }
+
+  /** The oldest format whose workers and imports know its hyperparameters; 0 if all do. */
+  public int formatOfSettings() {
+    Set<String> keys = spec().hyperparameters().additional().keySet();
+    return keys.contains(HyperparameterCatalog.ANSWER.key())
+            || keys.contains(HyperparameterCatalog.FINE_TUNE.key())
+        ? 5
+        : 0;
   }
 
   /** Null unless it has failed. */

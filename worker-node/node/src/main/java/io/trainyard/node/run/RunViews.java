@@ -53,8 +53,7 @@ public final class RunViews {
       @Nullable StateExplanation reason,
       @Nullable RunError error,
       Detail detail) {
-    RunResult stored = run.result();
-    RunResult result = stored == null ? null : stored.withEstimate();
+    RunResult result = run.shownResult();
     StateExplanation explained = reason == null ? StateExplanation.of(run) : reason;
     Instant started =
         run.attempts().stream()

@@ -115,7 +115,7 @@ public final class SearchViews {
   static Optional<Ranking> rank(Run first, Run second) {
     Map<String, RunResult> results = new LinkedHashMap<>();
     for (Run run : List.of(first, second)) {
-      Optional.ofNullable(run.result()).ifPresent(result -> results.put(run.id(), result));
+      Optional.ofNullable(run.shownResult()).ifPresent(result -> results.put(run.id(), result));
     }
     return Ranking.of(results);
   }

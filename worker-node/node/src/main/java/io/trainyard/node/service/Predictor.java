@@ -1,6 +1,7 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
@@ -8,6 +9,7 @@ import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.data.kind.Item;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +32,10 @@ public interface Predictor {
    */
   Prediction predict(String model, Item item);
 
-  /** A predictor that refuses each row that would have notes. */
-  Predictor strict();
+  /** How rows are read. In strict mode, each row that would have notes is refused. */
+  record RowOptions(boolean strict, DateOrder dates) {}
+
+  Predictor reading(RowOptions options);
 
   /** The positions of the training pictures that are most like an item. */
   SimilarPictures nearest(String model, Item item);
@@ -98,20 +102,12 @@ public interface Predictor {
 
   /** Receives the predictions for many items in their order. */
   interface PredictionReceiver {
-    /**
-     * Called once, before the first prediction, with the names of the columns of each item, and the
-     * number of classes, which is 0 if the model predicts a number.
-     */
-    void begin(List<String> columns, int classes) throws IOException;
+    /** Called once, before the first prediction, with the names of the columns of each item. */
+    void begin(List<String> columns, LabelType label) throws IOException;
 
     /** Whether it wants the total of each series of a forecast, in place of its steps. */
     default boolean onlyTotals() {
       return false;
-    }
-
-    /** Called in its place if the model predicts these tags. */
-    default void beginTags(List<String> columns, List<String> tags) throws IOException {
-      begin(columns, 1);
     }
 
     /**

@@ -97,7 +97,7 @@ public record Exporter(
     for (Run run : runs.values()) {
       EndedRun ended =
           new EndedRun(
-              RunViews.of(run, null, null),
+              RunViews.of(run.asTrained(), null, null),
               origin(run, at),
               run.submission().requestHash(),
               current.labelsOf(run.id()),
@@ -120,7 +120,7 @@ public record Exporter(
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
     return IntStream.concat(
             datasets.stream().map(source::manifest).mapToInt(DataKinds::formatOf),
-            runs.stream().mapToInt(this::formatOf))
+            runs.stream().mapToInt(run -> Math.max(run.formatOfSettings(), formatOf(run))))
         .max()
         .orElseThrow();
   }
@@ -132,6 +132,9 @@ public record Exporter(
       return formatOfForecast(Objects.requireNonNull(run.datasetId()));
     }
     // Older versions refuse the unknown fields in the model's assessment.
+    if (estimate != null && estimate.sums() != null) {
+      return 5;
+    }
     if (estimate != null && estimate.rare() != null) {
       return 4;
     }

@@ -20,6 +20,7 @@ import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Descriptions of datasets with two classes, of whose items 80 % are for training. */
@@ -93,6 +94,16 @@ final class ExampleData {
         items,
         List.of(2),
         new TablePreparation(numbers, List.of("a", "b"), true, "class", ",", texts));
+  }
+
+  static TrainingData amounts(NumberLabel label) {
+    TablePreparation table =
+        (TablePreparation) Objects.requireNonNull(table(500).manifest().preparation());
+    return of(
+        DatasetManifest.TABULAR_CLASSIFICATION,
+        500,
+        List.of(2),
+        new TablePreparation(table.inputs(), table.columns(), true, "cost", ",", List.of(), label));
   }
 
   private static TrainingData of(

@@ -74,7 +74,7 @@ class UploadDigestTest {
 
     assertThat(fingerprint(new Content.Pictures(new UploadedFile(file, "p.zip"), null)))
         .as(CHANGED)
-        .isEqualTo("b794ab6b083e7ccb7b8c9eaefb11a2fedecb78a1e73340942f17e70e3cd6bf13");
+        .isEqualTo("a50e9787f292bc78ffb84455e8a79b7ec4f29038820bc0423d516196bb0869c5");
   }
 
   private static void writePicture(int number, OutputStream out) throws IOException {

@@ -304,7 +304,8 @@ class DerivedRunsTest {
             new StoredModelOnnxWriter(
                 (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
-                file -> Path.of(file.name())));
+                file -> Path.of(file.name())),
+            (run, threshold) -> null);
 
     assertThatThrownBy(() -> models.remove("m"))
         .isInstanceOfSatisfying(

@@ -23,15 +23,19 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.run.RunViews;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +67,8 @@ class ModelServiceTest {
             public boolean writeWithoutItems(String model, OutputStream out) {
               return copied.add("copy of " + model);
             }
-          });
+          },
+          (run, threshold) -> Estimate.ofAccuracy(threshold, 0.5, 100, 100));
 
   @BeforeEach
   void models() {
@@ -102,7 +107,12 @@ class ModelServiceTest {
     service.writeOnnx("run-c", OutputStream.nullOutputStream());
 
     assertThat(copied).containsExactly("onnx of feed0003 from 0.3");
+    assertThat(listedAccuracy()).isEqualTo(0.3);
+    scenario.then(Annotated.ofThreshold("run-c", 0.2));
+    service.measureThresholds();
+    assertThat(listedAccuracy()).as("of a threshold that an older version stored").isEqualTo(0.2);
     assertThat(service.setThreshold("run-c", new Threshold(Threshold.EVEN)).threshold()).isNull();
+    assertThat(listedAccuracy()).isEqualTo(0.9);
     assertRefused(
         () -> service.setThreshold("run-a", new Threshold(0.3)),
         ErrorCode.INVALID_REQUEST,
@@ -240,5 +250,13 @@ class ModelServiceTest {
         some.confusion(),
         some.imagesPerSecond(),
         some.seconds());
+  }
+
+  private double listedAccuracy() {
+    Estimate ofModel = Objects.requireNonNull(service.find("run-c").estimate());
+    RunView run = RunViews.of(journal.registry().find("run-c").orElseThrow(), null, null);
+    assertThat(Objects.requireNonNull(run.result()).estimate()).isEqualTo(ofModel);
+    assertThat(ofModel.value()).as("the released field").isEqualTo(0.9);
+    return ofModel.current().value();
   }
 }

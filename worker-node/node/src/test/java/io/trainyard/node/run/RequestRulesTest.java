@@ -236,7 +236,7 @@ class RequestRulesTest {
     scenario.then(new Annotated("a", null, null, "of all", null));
 
     assertThat(scenario.run("a").annotations())
-        .isEqualTo(new RunAnnotations("best", List.of("keep"), "of all", true, null));
+        .isEqualTo(new RunAnnotations("best", List.of("keep"), "of all", true, null, null));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.SUCCEEDED);
   }
 

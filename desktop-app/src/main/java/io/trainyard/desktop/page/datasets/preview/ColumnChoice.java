@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.contract.internal.label.LabelType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,11 @@ public final class ColumnChoice {
         uses.put(column.name(), column.use());
       }
     }
+    LabelKind label = LabelType.of(preview).kind();
     UploadOptions kind =
-        kindOf(preview) == LabelKind.CLASSES
+        label == LabelKind.CLASSES
             ? UploadOptions.NONE
-            : UploadOptions.of(Map.of("predict", kindOf(preview).word()));
+            : UploadOptions.of(Map.of("predict", label.word()));
     UploadOptions options = copy(kind, classColumn(preview), uses, texts);
     Horizon horizon = preview.horizon();
     return horizon == null ? options : ForecastChoice.with(options, preview, horizon.steps());
@@ -65,13 +67,6 @@ public final class ColumnChoice {
     Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
     fields.put("predict", kind.word());
     return UploadOptions.of(fields);
-  }
-
-  static LabelKind kindOf(UploadPreview preview) {
-    if (preview.tagLabel() != null) {
-      return LabelKind.TAGS;
-    }
-    return preview.numberLabel() == null ? LabelKind.CLASSES : LabelKind.NUMBER;
   }
 
   static @Nullable String classColumn(UploadPreview preview) {

@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +40,10 @@ public final class ForecastChoice {
    * counted.
    */
   static boolean hasAmounts(UploadPreview preview) {
-    return preview.numberLabel() != null
-        || hinted(preview).isPresent()
-        || (preview.tagLabel() == null
-            && preview.balance().stream().allMatch(one -> one.name().matches("[-+]?[\\d.,]+")));
+    LabelType label = LabelType.of(preview);
+    return hinted(preview).isPresent()
+        || (!(label instanceof TagSet)
+            && label.names().stream().allMatch(name -> name.matches("[-+]?[\\d.,]+")));
   }
 
   /** Counted rows need no label. */

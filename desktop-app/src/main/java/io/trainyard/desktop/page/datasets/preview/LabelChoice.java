@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.FieldCommit;
 import io.trainyard.desktop.control.LabelFactory;
@@ -156,7 +157,7 @@ final class LabelChoice extends HBox {
     if (preview.horizon() != null) {
       return null;
     }
-    return ColumnChoice.kindOf(preview);
+    return LabelType.of(preview).kind();
   }
 
   private void chosen() {

@@ -1,8 +1,9 @@
 package io.trainyard.desktop.page.datasets.preview;
 
-import io.trainyard.contract.dataset.ClassCount;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
@@ -50,8 +51,9 @@ final class QuestionCard extends VBox {
   }
 
   void show(UploadPreview preview) {
-    NumberLabel number = preview.numberLabel();
-    answer.setText(number == null ? classes(preview) : datasetTexts.range(number));
+    LabelType label = LabelType.of(preview);
+    answer.setText(
+        label instanceof OneNumber number ? datasetTexts.range(number.scale()) : classes(label));
     // The label of a forecast is that of its examples, whose range is not in the table.
     answer.setVisible(preview.horizon() == null);
     warnings.show(preview);
@@ -68,16 +70,12 @@ final class QuestionCard extends VBox {
         .forEach(fault -> faults.getChildren().add(LabelFactory.wrapped(fault, "mono")));
   }
 
-  private String classes(UploadPreview preview) {
-    List<ClassCount> classes = preview.balance();
-    String names =
-        classes.stream()
-            .limit(NAMED_CLASSES)
-            .map(ClassCount::name)
-            .collect(Collectors.joining(", "));
+  private String classes(LabelType label) {
+    List<String> classes = label.names();
+    String names = classes.stream().limit(NAMED_CLASSES).collect(Collectors.joining(", "));
     int more = classes.size() - NAMED_CLASSES;
     return texts.get(
-        preview.tagLabel() == null ? "datasets.oneOf" : "datasets.anyOf",
+        label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf",
         classes.size(),
         more > 0 ? texts.get("datasets.moreValues", names, more) : names);
   }

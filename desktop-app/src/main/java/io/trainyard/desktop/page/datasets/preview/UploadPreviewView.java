@@ -2,11 +2,11 @@ package io.trainyard.desktop.page.datasets.preview;
 
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.page.datasets.DatasetTexts;
 import io.trainyard.desktop.page.datasets.ItemsCards;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.theme.ActiveTheme;
-import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
@@ -53,11 +53,7 @@ public final class UploadPreviewView extends VBox {
             ? datasetTexts.facts(preview)
             : datasetTexts.texts().get("datasets.latestValues"));
     items.show(
-        preview.columns(),
-        preview.samples(),
-        label,
-        preview.numberLabel() == null ? preview.balance() : List.of(),
-        preview.tagLabel() != null);
+        preview.columns(), preview.samples(), label, preview.balance(), LabelType.of(preview));
     columns.setVisible(!preview.tableColumns().isEmpty());
     columns.show(upload);
     save.show(upload);

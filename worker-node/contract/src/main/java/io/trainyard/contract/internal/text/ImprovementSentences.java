@@ -1,18 +1,37 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Score;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Words an improvement in one language, from its fields alone. */
 public record ImprovementSentences(Sentences sentences, Locale locale) {
   public static final ImprovementSentences PLAIN =
       new ImprovementSentences(Sentences.PLAIN, Locale.US);
+
+  /** A clear outcome already allows for these. */
+  private static final Set<String> FOLLOWED_A_MODEL =
+      Set.of(Improvement.ONLY_MISTAKES, Improvement.OWN_ANSWERS);
+
+  /** Whether the verdict of the later model already says all that is known. */
+  public static boolean addsNothingTo(@Nullable Estimate verdict, Improvement it) {
+    return verdict != null
+        && verdict.changed() != null
+        && it.outcome().equals(Improvement.WITHIN_NOISE);
+  }
+
+  private static boolean needsNewItems(Improvement it) {
+    return it.outcome().equals(Improvement.WITHIN_NOISE)
+        && it.caveats().stream().anyMatch(FOLLOWED_A_MODEL::contains);
+  }
 
   /** "It helped". */
   public String outcome(Improvement it) {
@@ -23,9 +42,13 @@ public record ImprovementSentences(Sentences sentences, Locale locale) {
 
   /** What follows the outcome and a colon: the figures, and the reasons to doubt them. */
   public String evidence(Improvement it) {
+    Optional<String> first =
+        needsNewItems(it) ? sentences.find("improvement.needsNewItems") : figures(it);
     Stream<String> caveats =
-        it.caveats().stream().map(code -> sentences.find("improvement." + code).orElse(code));
-    return Stream.concat(figures(it).stream(), caveats).collect(Collectors.joining(" "));
+        it.caveats().stream()
+            .filter(code -> !FOLLOWED_A_MODEL.contains(code))
+            .map(code -> sentences.find("improvement." + code).orElse(code));
+    return Stream.concat(first.stream(), caveats).collect(Collectors.joining(" "));
   }
 
   public String of(Improvement it) {

@@ -3,15 +3,25 @@ package io.trainyard.contract.internal.text;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.Horizon;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.RoundedEstimate;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.TagRates;
+import io.trainyard.contract.score.ThresholdCurve;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Words an estimate in one language. */
 public record VerdictSentences(Sentences sentences, Locale locale) {
+  /**
+   * Beside a rare class, the other one of two has a larger share. Among many, the accuracy says
+   * more.
+   */
+  private static final double DOMINANT_CLASS = 0.75;
+
   public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN, Locale.US);
 
   /** Below this precision, "1 in 3" is more exact than tenths are. */
@@ -27,7 +37,9 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
           + withFigures("verdict.expect.", estimate);
     }
     if (estimate.rare() != null) {
-      return finds(estimate.rare());
+      return estimate.rare().threshold() == null
+          ? finds(estimate.rare())
+          : sentences.get("verdict.rare.missed", Words.printable(estimate.rare().name()));
     }
     ForecastSpan span = estimate.span();
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
@@ -61,24 +73,30 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     return fill("verdict.expect.eachStep", estimate, sentences.get("forecast.over", per, next));
   }
 
-  /** "Always guessing gives 20 %.", and the score on changed data if that is better. */
+  /** "Always guessing gives 20 %.", and what else a reader of the figure must know. */
   public String baseline(Estimate estimate) {
-    if (estimate.changed() != null) {
-      return withFigures("verdict.baseline.", estimate)
-          + " "
-          + sentences.get(
-              "verdict.changed", withFigures("verdict.bar.", estimate.byNewestLabels()));
-    }
+    Sums sums = estimate.sums();
+    String about =
+        sums == null
+            ? ""
+            : " "
+                + sentences.get(
+                    sums.addUp() ? "verdict.sums.expected" : "verdict.sums.typical",
+                    Math.round(100 * sums.share()));
+    return guessing(estimate)
+        + about
+        + (estimate.changed() == null ? "" : " " + sentences.get("verdict.changed"));
+  }
+
+  private String guessing(Estimate estimate) {
     if (estimate.rare() != null) {
-      return fill(
-          estimate.rare().threshold() == null
-              ? "verdict.baseline.rare"
-              : "verdict.baseline.rare.threshold",
-          estimate,
-          "");
+      return fill("verdict.baseline.rare", estimate, "")
+          + (estimate.rare().threshold() == null ? "" : " " + finds(estimate.rare()));
     }
-    ForecastSpan span = estimate.span();
-    return span == null
+    if (estimate.sums() != null && estimate.sums().addUp()) {
+      return fill("verdict.baseline.expected", estimate, "");
+    }
+    return estimate.span() == null
         ? withFigures("verdict.baseline.", estimate)
         : fill("verdict.baseline.forecast", estimate, baselineName(estimate));
   }
@@ -93,6 +111,46 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     return sentences
         .find("forecast.repeating." + span.repeated())
         .orElseGet(() -> sentences.get("forecast.repeating.season"));
+  }
+
+  /** "finds 70 %", for lists, in which an accuracy would hide a rare class; else empty. */
+  public Optional<String> rareFigure(Estimate estimate) {
+    return Optional.ofNullable(estimate.current().rare())
+        .filter(rare -> estimate.baseline() >= DOMINANT_CLASS)
+        .map(
+            rare ->
+                rare.threshold() == null
+                    ? sentences.get("verdict.figure.rare", Math.round(100 * rare.recall()))
+                    : sentences.get("verdict.figure.missed"));
+  }
+
+  /** What a comparison adds to the figure that ranks a run: "; finds 70 % of cases", or nothing. */
+  public String inUse(Estimate estimate) {
+    if (estimate.sums() != null) {
+      return "; " + sentences.get("verdict.inUse.sums", Math.round(100 * estimate.sums().share()));
+    }
+    return rareFigure(estimate)
+        .or(
+            () ->
+                Optional.ofNullable(estimate.atThreshold())
+                    .map(now -> withFigures("verdict.bar.", now)))
+        .map(
+            figure ->
+                "; "
+                    + sentences.get(
+                        "verdict.inUse", figure, estimate.atThreshold() == null ? 0 : 1))
+        .orElse("");
+  }
+
+  /** Names the stored threshold of a model of two classes. Older masters have no figures for it. */
+  public String threshold(Assessment assessment, double value) {
+    ThresholdCurve curve = assessment.curve();
+    String second = curve == null ? assessment.classes().get(1).name() : curve.thresholdClass();
+    return sentences.get(
+        "verdict.threshold",
+        Words.printable(second),
+        value,
+        assessment.atThreshold() == null ? 0 : 1);
   }
 
   /** On what the estimate rests. */

@@ -33,44 +33,12 @@ public final class DateCells {
 
   private static final Set<String> WEEKDAYS =
       Set.of(
-          "mon",
-          "tue",
-          "tues",
-          "wed",
-          "thu",
-          "thur",
-          "thurs",
-          "fri",
-          "sat",
-          "sun",
-          "monday",
-          "tuesday",
-          "wednesday",
-          "thursday",
-          "friday",
-          "saturday",
-          "sunday",
-          "mo",
-          "di",
-          "mi",
-          "do",
-          "fr",
-          "sa",
-          "so",
-          "月",
-          "火",
-          "水",
-          "木",
-          "金",
-          "土",
-          "日",
-          "월",
-          "화",
-          "수",
-          "목",
-          "금",
-          "토",
-          "일");
+          """
+          mon tue tues wed thu thur thurs fri sat sun monday tuesday wednesday thursday
+          friday saturday sunday mo di mi do fr sa so 月 火 水 木 金 土 日 월 화 수 목 금 토 일
+          """
+              .strip()
+              .split("\\s", -1));
 
   private final CharSequence text;
   private final boolean monthFirst;

@@ -8,25 +8,11 @@ public final class YesNoCells {
   private static final int MAX_LENGTH = 9;
   static final Set<String> YES =
       Set.of(
-          "yes",
-          "y",
-          "true",
-          "t",
-          "on",
-          "ja",
-          "j",
-          "wahr",
-          "oui",
-          "o",
-          "vrai",
-          "sí",
-          "si",
-          "s",
-          "sì",
-          "verdadero",
-          "vero",
-          "sim",
-          "1");
+          """
+          yes y true t on ja j wahr oui o vrai sí si s sì verdadero vero sim 1
+          """
+              .strip()
+              .split("\\s", -1));
   static final Set<String> NO =
       Set.of("no", "n", "false", "f", "off", "nein", "falsch", "non", "faux", "falso", "não", "0");
 

@@ -26,33 +26,13 @@ final class ClassColumn {
           "класс", "类别", "标签", "類別", "標籤", "クラス", "ラベル", "클래스", "라벨");
   private static final Set<String> USUAL_NAMES =
       Set.of(
-          "species",
-          "espèce",
-          "especie",
-          "espécie",
-          "gatunek",
-          "вид",
-          "种类",
-          "種類",
-          "종류",
-          "kind",
-          "category",
-          "diagnosis",
-          "outcome",
-          "survived",
-          "y",
-          "result",
-          "response",
-          "churn",
-          "exited",
-          "attrition",
-          "fraud",
-          "spam",
-          "sentiment",
-          "disease",
-          "variety",
-          "quality",
-          "verdict");
+          """
+          species espèce especie espécie gatunek вид 种类 種類 종류 kind category diagnosis
+          outcome survived y result response churn exited attrition fraud spam sentiment
+          disease variety quality verdict
+          """
+              .strip()
+              .split("\\s", -1));
 
   /** Usual names that are just as usual for inputs. */
   private static final Set<String> PROPERTY_NAMES =

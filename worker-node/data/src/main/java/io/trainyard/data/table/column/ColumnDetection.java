@@ -130,10 +130,15 @@ public final class ColumnDetection {
       String name,
       NumericColumnFormat trained,
       NumericColumnFormat syntax) {
-    return trained == NumericColumnFormat.DATE_YEAR_FIRST
+    return trained.isDate() && trained != syntax
         ? ColumnWarnings.meaning(
             new TableColumn(column, name, ColumnUse.DATE, syntax, null, List.of(), profile))
         : List.of();
+  }
+
+  /** Whether its dates have two meanings, and are written like 03.04.2026. */
+  public static boolean hasDatesWithPoints(ColumnProfile column) {
+    return column.dates().isAmbiguous() && column.texts().word(0).matches("\\d\\d?\\.\\d\\d?\\..*");
   }
 
   /** Whether it is clear from the table or the options what 1.234 means. */

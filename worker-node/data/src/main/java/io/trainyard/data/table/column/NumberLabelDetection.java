@@ -28,37 +28,13 @@ final class NumberLabelDetection {
   /** Last words in the names of quantities that people often predict. */
   private static final Set<String> QUANTITY_NAMES =
       Set.of(
-          "price",
-          "cost",
-          "costs",
-          "charges",
-          "rent",
-          "salary",
-          "wage",
-          "sales",
-          "revenue",
-          "profit",
-          "demand",
-          "consumption",
-          "strength",
-          "yield",
-          "count",
-          "quantity",
-          "preis",
-          "kosten",
-          "miete",
-          "gehalt",
-          "umsatz",
-          "verbrauch",
-          "prix",
-          "precio",
-          "preço",
-          "prezzo",
-          "cena",
-          "цена",
-          "价格",
-          "価格",
-          "가격");
+          """
+          price cost costs charges rent salary wage sales revenue profit demand
+          consumption strength yield count quantity preis kosten miete gehalt umsatz
+          verbrauch prix precio preço prezzo cena цена 价格 価格 가격
+          """
+              .strip()
+              .split("\\s", -1));
 
   /** Such as 12, $250k or 1.5 kg. */
   private static final Pattern AMOUNT = Pattern.compile("[-+\\p{Sc} ]*+\\d[\\d.,' ]*+\\D{0,4}");

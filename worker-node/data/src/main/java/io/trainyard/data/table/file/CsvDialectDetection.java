@@ -118,7 +118,9 @@ final class CsvDialectDetection {
 
     void add(Row row) {
       rows++;
-      for (int i = 0; i < Math.min(row.size(), CELLS_EXAMINED); i++) {
+      // Rows of one cell score nothing, and most delimiters give only those.
+      int examined = row.size() == 1 ? 0 : Math.min(row.size(), CELLS_EXAMINED);
+      for (int i = 0; i < examined; i++) {
         CellText cell = row.cell(i);
         if (!cell.isEmpty()) {
           cells++;

@@ -3,6 +3,7 @@ package io.trainyard.data.table.predict;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
@@ -13,16 +14,18 @@ import io.trainyard.data.table.RowPreparer;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.cell.ValueText;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
@@ -35,6 +38,7 @@ public final class PredictionRowPreparer {
   private final RowPreparer preparer;
   private final List<String> meanings;
   private final boolean answersWithRange;
+  private final Map<String, SwappedDates> dateColumns = new LinkedHashMap<>();
   private final PredictionRowNotes notes = new PredictionRowNotes();
 
   /**
@@ -46,11 +50,17 @@ public final class PredictionRowPreparer {
 
   /** Encodes rows whose cells are written like those of the training data. */
   public PredictionRowPreparer(TablePreparation preparation) {
+    this(preparation, DateOrder.AS_TRAINED);
+  }
+
+  PredictionRowPreparer(TablePreparation preparation, DateOrder dates) {
     this(
         preparation,
         preparation.learnedColumns(),
         preparation.inputs().stream()
-            .map(PredictionRowPreparer::syntax)
+            .map(
+                input ->
+                    input instanceof NumberInput number ? dates.applyTo(number.syntax()) : null)
             .toArray(NumericColumnFormat[]::new),
         List.of());
   }
@@ -68,10 +78,13 @@ public final class PredictionRowPreparer {
       @Nullable NumericColumnFormat[] syntaxes,
       List<String> meanings) {
     this.meanings = meanings;
-    this.answersWithRange = preparation.numberLabel() != null;
+    this.answersWithRange = LabelKind.of(preparation) == LabelKind.NUMBER;
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.names = names;
+    IntStream.range(0, syntaxes.length)
+        .filter(i -> inputs.get(i) instanceof NumberInput number && number.syntax().isDate())
+        .forEach(i -> dateColumns.put(names.get(i), new SwappedDates()));
     this.preparer = new RowPreparer(preparation);
     this.parsers =
         IntStream.range(0, inputs.size())
@@ -84,11 +97,13 @@ public final class PredictionRowPreparer {
   }
 
   private static CellParser parser(InputColumn input, @Nullable NumericColumnFormat syntax) {
-    if (input instanceof NumberInput && syntax != null) {
+    if (input instanceof NumberInput number && syntax != null) {
       CellParser gaps = CellParser.of(NumericColumnFormat.DECIMAL_POINT);
-      return ImportCellReader.numberParser(syntax, input.gaps().stream().map(gaps::parse).toList());
+      return new RewrittenNumbers(
+          number,
+          ImportCellReader.numberParser(syntax, input.gaps().stream().map(gaps::parse).toList()));
     }
-    return new CategoryCells(((CategoryInput) input).values());
+    return new RewrittenWords(((CategoryInput) input).values());
   }
 
   /**
@@ -100,6 +115,11 @@ public final class PredictionRowPreparer {
    */
   public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
     return finish(start(row));
+  }
+
+  /** Looks at a row of a file for what only all its rows show. */
+  void survey(Map<String, String> row) {
+    dateColumns.forEach((name, dates) -> dates.add(row.getOrDefault(name, "")));
   }
 
   /** Adds the notes of a row to those of the earlier ones. */
@@ -229,6 +249,9 @@ public final class PredictionRowPreparer {
    * texts that should be numbers.
    */
   public List<String> notes() {
-    return Stream.concat(meanings.stream(), notes.sentences().stream()).toList();
+    List<String> all = new ArrayList<>(meanings);
+    dateColumns.forEach((name, dates) -> dates.note(name).ifPresent(all::add));
+    all.addAll(notes.sentences());
+    return all;
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.predict;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -14,6 +15,7 @@ import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
 import java.io.ByteArrayInputStream;
@@ -34,11 +36,22 @@ public final class TableItemPreparer implements ItemPreparer {
   private static final int EMPTY_CELL_BYTES = 100;
 
   private final TablePreparation preparation;
+  private final DateOrder dates;
   private final PredictionRowPreparer rows;
 
   public TableItemPreparer(TablePreparation preparation) {
+    this(preparation, DateOrder.AS_TRAINED);
+  }
+
+  private TableItemPreparer(TablePreparation preparation, DateOrder dates) {
+    this.dates = dates;
     this.preparation = preparation;
-    this.rows = new PredictionRowPreparer(preparation);
+    this.rows = new PredictionRowPreparer(preparation, dates);
+  }
+
+  @Override
+  public ItemPreparer reading(DateOrder order) {
+    return order == dates ? this : new TableItemPreparer(preparation, order);
   }
 
   @Override
@@ -86,7 +99,7 @@ public final class TableItemPreparer implements ItemPreparer {
       return Stream.concat(listed.stream(), notes().stream()).toList();
     }
     try (TableRows table = TableRows.open(file, scratch, preparation)) {
-      PredictionRowPreparer ofFile = table.preparer(preparation);
+      PredictionRowPreparer ofFile = table.preparer(preparation, dates);
       sink.begin(table.columns(), labelColumn(table));
       List<String> lacking = table.lacking(preparation);
       if (!lacking.isEmpty()) {
@@ -95,6 +108,7 @@ public final class TableItemPreparer implements ItemPreparer {
       long number = 0;
       for (var row = table.next(); row.isPresent(); row = table.next()) {
         var cells = row.get();
+        ofFile.survey(cells);
         number++;
         sink.atLine(table.line());
         List<String> texts = List.copyOf(cells.values());
@@ -118,7 +132,9 @@ public final class TableItemPreparer implements ItemPreparer {
     return index < 0
         ? null
         : new ItemSink.LabelColumn(
-            name, index, preparation.numberLabel() == null ? null : table.numbers(index));
+            name,
+            index,
+            LabelKind.of(preparation) == LabelKind.NUMBER ? table.numbers(index) : null);
   }
 
   /** Without names, the column is the same one only in a table of the same width. */

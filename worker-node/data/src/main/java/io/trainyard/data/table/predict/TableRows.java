@@ -11,6 +11,7 @@ import io.trainyard.data.table.ImportCellReader;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableWarnings;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
@@ -94,7 +95,7 @@ public final class TableRows implements Closeable {
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file has none of
    *     the columns
    */
-  public PredictionRowPreparer preparer(TablePreparation preparation) {
+  public PredictionRowPreparer preparer(TablePreparation preparation, DateOrder dates) {
     List<InputColumn> inputs = preparation.inputs();
     TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
     List<String> learned = preparation.learnedColumns();
@@ -107,7 +108,7 @@ public final class TableRows implements Closeable {
     List<String> names = new ArrayList<>();
     List<String> meanings = new ArrayList<>(table.text().warnings());
     meanings.addAll(TableWarnings.skippedLines(table.skippedBelowHeader()));
-    @Nullable NumericColumnFormat[] syntaxes = trained.syntaxes(table, found);
+    @Nullable NumericColumnFormat[] syntaxes = trained.syntaxes(table, found, dates);
     for (int i = 0; i < found.length; i++) {
       int column = found[i];
       names.add(column < 0 ? learned.get(i) : columns().get(column));
@@ -116,7 +117,7 @@ public final class TableRows implements Closeable {
       int column = found[i];
       NumericColumnFormat known = PredictionRowPreparer.syntax(inputs.get(i));
       NumericColumnFormat syntax = syntaxes[i];
-      if (column >= 0 && known != null && syntax != null) {
+      if (dates == DateOrder.AS_TRAINED && column >= 0 && known != null && syntax != null) {
         meanings.addAll(
             ColumnDetection.meaningIn(
                 table.profiles().get(column), column, columns().get(column), known, syntax));

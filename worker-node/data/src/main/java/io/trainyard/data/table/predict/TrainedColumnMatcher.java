@@ -10,9 +10,11 @@ import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.TextLikeness;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.TextDetection;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
@@ -213,7 +215,7 @@ final class TrainedColumnMatcher {
    *
    * @param found the column of each input in the new table
    */
-  @Nullable NumericColumnFormat[] syntaxes(ProfiledTable table, int[] found) {
+  @Nullable NumericColumnFormat[] syntaxes(ProfiledTable table, int[] found, DateOrder dates) {
     boolean alike = isWrittenAlike(table, found);
     boolean comma = ColumnDetection.suggestDecimalComma(table.layout(), table.profiles());
     @Nullable NumericColumnFormat[] syntaxes = new NumericColumnFormat[preparation.inputs().size()];
@@ -224,10 +226,21 @@ final class TrainedColumnMatcher {
               ? trained
               : ColumnDetection.syntaxIn(
                   table.profiles().get(found[i]),
-                  trained,
+                  dates.applyTo(
+                      hasOtherDates(i, table.profiles().get(found[i]))
+                          ? NumericColumnFormat.DATE_DAY_FIRST
+                          : trained),
                   alike ? trained == NumericColumnFormat.DECIMAL_COMMA : comma);
     }
     return syntaxes;
+  }
+
+  /** A spreadsheet that turns 3/4/2026 into a date with points puts the day first. */
+  private boolean hasOtherDates(int input, ColumnProfile column) {
+    return preparation.inputs().get(input) instanceof NumberInput date
+        && date.syntax() == NumericColumnFormat.DATE_MONTH_FIRST
+        && date.example().contains("/")
+        && ColumnDetection.hasDatesWithPoints(column);
   }
 
   private boolean isWrittenAlike(ProfiledTable table, int[] found) {

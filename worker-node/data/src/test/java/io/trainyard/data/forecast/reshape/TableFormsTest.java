@@ -9,6 +9,7 @@ import io.trainyard.data.forecast.ForecastFixture;
 import io.trainyard.data.forecast.NewerHistory;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.time.Month;
 import java.time.YearMonth;
@@ -66,7 +67,7 @@ class TableFormsTest extends ForecastFixture {
   }
 
   private Series newer(ForecastPreparation model, String table) throws IOException {
-    return NewerHistory.read(model, file(table), folder).series().get(0);
+    return NewerHistory.read(model, file(table), folder, DateOrder.AS_TRAINED).series().get(0);
   }
 
   private static List<String> codes(ParsedDataset dataset) {

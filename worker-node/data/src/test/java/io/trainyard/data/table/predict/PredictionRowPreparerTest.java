@@ -9,6 +9,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.RandomTable;
 import io.trainyard.data.table.TableFixture;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public class PredictionRowPreparerTest {
   public static void assertSameNumbers(ParsedDataset table, DatasetFile file, Path folder)
       throws IOException {
     try (TableRows rows = TableRows.open(file, folder, preparation(table))) {
-      PredictionRowPreparer preparer = rows.preparer(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table), DateOrder.AS_TRAINED);
       long item = 0;
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
         if (item < table.training().items()) {
@@ -210,7 +211,7 @@ public class PredictionRowPreparerTest {
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows =
             TableRows.openWith(tables.file("new.csv", String.join("\n", lines)), folder, null)) {
-      PredictionRowPreparer preparer = rows.preparer(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table), DateOrder.AS_TRAINED);
 
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));
@@ -244,7 +245,7 @@ public class PredictionRowPreparerTest {
         TableRows rows =
             TableRows.openWith(
                 tables.file("new.csv", "size,colour,day\n1.5,,\n,,\n,red,"), folder, null)) {
-      PredictionRowPreparer preparer = rows.preparer(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table), DateOrder.AS_TRAINED);
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .hasSize(table.features().size());
       assertThat(rows.next().orElseThrow()).containsEntry("colour", "red");
@@ -276,7 +277,7 @@ public class PredictionRowPreparerTest {
             .collect(Collectors.joining("\n"));
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows = TableRows.openWith(tables.file("new.csv", withoutClass), folder, null)) {
-      PredictionRowPreparer preparer = rows.preparer(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table), DateOrder.AS_TRAINED);
 
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));

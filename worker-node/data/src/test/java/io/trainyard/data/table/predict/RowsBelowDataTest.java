@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableFixture;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ class RowsBelowDataTest {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
       try (TableRows rows = TableRows.open(file, folder, preparation)) {
         assertThat(all(rows)).hasSize(ROWS);
-        assertThat(rows.preparer(preparation).notes())
+        assertThat(rows.preparer(preparation, DateOrder.AS_TRAINED).notes())
             .anySatisfy(RowsBelowDataTest::saysThatLinesWereSkipped);
       }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableFixture;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -40,7 +41,7 @@ class TableRowsTest {
         TableRows same = open("Kind,Bill Length (mm),x.1\nlarge,30,12\n");
         TableRows other = open("x1,x.1,bill length mm\n1,2,30\n")) {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
-      PredictionRowPreparer preparer = same.preparer(preparation);
+      PredictionRowPreparer preparer = same.preparer(preparation, DateOrder.AS_TRAINED);
       float[] expected =
           new PredictionRowPreparer(preparation)
               .encode(Map.of("bill_length_mm", 30, "x_1", 12))
@@ -48,7 +49,7 @@ class TableRowsTest {
 
       assertThat(preparer.encode(same.next().orElseThrow()).numbers()).isEqualTo(expected);
       assertThat(preparer.notes()).isEmpty();
-      PredictionRowPreparer unclear = other.preparer(preparation);
+      PredictionRowPreparer unclear = other.preparer(preparation, DateOrder.AS_TRAINED);
       unclear.encode(other.next().orElseThrow());
       assertThat(unclear.notes()).singleElement().asString().contains("There is no column x_1");
     }
@@ -62,7 +63,8 @@ class TableRowsTest {
         TableRows with = open("name,size,length\nOne,1,2\nTwo,,3\nSumme:,1,5\n", read);
         TableRows only = open("name,size,length\nTotal,1,2\n", read)) {
       PredictionRowPreparer preparer =
-          with.preparer((TablePreparation) Objects.requireNonNull(read.preparation()));
+          with.preparer(
+              (TablePreparation) Objects.requireNonNull(read.preparation()), DateOrder.AS_TRAINED);
       assertThat(with.next().orElseThrow()).containsEntry("name", "One");
       assertThat(with.next().orElseThrow()).containsEntry("name", "Two");
       assertThat(with.next()).isEmpty();
@@ -99,7 +101,7 @@ class TableRowsTest {
             tables.read("date,length,kind\n" + rows("2024-03-%3$02d,%2$s,%1$s\n"));
         TableRows rows = open("date,length\n03/01/2024,1\n03/02/2024,2\n03/05/2024,2\n")) {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
-      PredictionRowPreparer preparer = rows.preparer(preparation);
+      PredictionRowPreparer preparer = rows.preparer(preparation, DateOrder.AS_TRAINED);
 
       assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .isEqualTo(

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableFixture;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -266,7 +267,7 @@ class TextColumnsTest {
   private List<ItemContent> predicted(String table, TablePreparation model) throws IOException {
     List<ItemContent> items = new ArrayList<>();
     try (TableRows rows = TableRows.open(tables.file("new.csv", table), tables.folder(), model)) {
-      PredictionRowPreparer preparer = rows.preparer(model);
+      PredictionRowPreparer preparer = rows.preparer(model, DateOrder.AS_TRAINED);
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         items.add(preparer.encode(row.get()));
       }

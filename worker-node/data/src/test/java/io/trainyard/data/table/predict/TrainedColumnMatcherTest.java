@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableFixture;
+import io.trainyard.data.table.cell.DateOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ class TrainedColumnMatcherTest {
     assertThat(preparation).isNotNull();
     List<float[]> items = new ArrayList<>();
     try (TableRows rows = TableRows.open(tables.file(file, text), folder, preparation)) {
-      PredictionRowPreparer preparer = rows.preparer(preparation);
+      PredictionRowPreparer preparer = rows.preparer(preparation, DateOrder.AS_TRAINED);
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
         items.add(preparer.encode(row.get()).numbers());
       }

@@ -1,36 +1,52 @@
 package io.trainyard.engine.export.label;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.targets.NumberLoss;
+import io.trainyard.engine.targets.TweedieDeviance;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The outputs of a model that predicts a number: the prediction and the ends of its range. */
-public record NumberExport(String name, NumberLabel.Targets targets, double margin)
+public record NumberExport(String name, NumberLoss loss, double shift, double margin)
     implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String answers) {
     String wide = graph.cast(answers, TensorType.DOUBLE);
-    String centre = limited(graph, wide);
-    double[] shifts = {0, -margin, margin};
-    for (int i = 0; i < shifts.length; i++) {
-      String target = limited(graph, with(graph, "Add", centre, shifts[i]));
+    String centre = limited(graph, with(graph, "Add", wide, shift));
+    List<NumberLoss.RangeEnd> ends = ends().toList();
+    for (int i = 0; i < ends.size(); i++) {
+      String target = limited(graph, with(graph, "Add", centre, ends.get(i).shift()));
       graph.output(
-          PredictedNumber.COLUMNS.get(i), value(graph, target), TensorType.DOUBLE, List.of(1));
+          PredictedNumber.COLUMNS.get(i),
+          with(graph, "Mul", value(graph, target), ends.get(i).factor()),
+          TensorType.DOUBLE,
+          List.of(1));
     }
   }
 
+  private Stream<NumberLoss.RangeEnd> ends() {
+    return Stream.of(0.0, -margin, margin).map(loss::rangeEnd);
+  }
+
   private String limited(OnnxGraph graph, String target) {
-    return with(graph, "Max", with(graph, "Min", target, targets.most()), targets.least());
+    return with(
+        graph, "Max", with(graph, "Min", target, loss.targets().most()), loss.targets().least());
   }
 
   private String value(OnnxGraph graph, String target) {
-    String x = with(graph, "Add", with(graph, "Mul", target, targets.deviation()), targets.mean());
-    Double offset = targets.logOffset();
+    String x =
+        with(
+            graph,
+            "Add",
+            with(graph, "Mul", target, loss.targets().deviation()),
+            loss.targets().mean());
+    Double offset = loss.targets().logOffset();
     return offset == null ? x : with(graph, "Sub", graph.apply("Exp", x), offset);
   }
 
@@ -45,12 +61,22 @@ public record NumberExport(String name, NumberLabel.Targets targets, double marg
         .with("contained", "of the answer")
         .withList("variables", PredictedNumber.COLUMNS.stream())
         .with("labelName", Words.safe(name))
-        .with("least", targets.least())
-        .with("most", targets.most())
-        .with("mean", targets.mean())
-        .with("deviation", targets.deviation())
-        .with("margin", margin)
-        .withOptional("logOffset", targets.logOffset());
+        .with("least", loss.targets().least())
+        .with("most", loss.targets().most())
+        .with("mean", loss.targets().mean())
+        .with("deviation", loss.targets().deviation())
+        .with("shift", shift)
+        .with(
+            "ends",
+            ends()
+                .map(end -> "{" + end.shift() + ", " + end.factor() + "}")
+                .collect(Collectors.joining(", ")))
+        .with(
+            "meaning",
+            loss instanceof TweedieDeviance || loss.targets().logOffset() == null
+                ? "an expected value"
+                : "a typical value")
+        .withOptional("logOffset", loss.targets().logOffset());
   }
 
   @Override

@@ -1,16 +1,19 @@
 package io.trainyard.engine.train.blend;
 
+import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.targets.TweedieDeviance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
  * How many boosted trees one network gets, and how much it and each kind of trees count. The
- * smallest squared error on some held-out items decides.
+ * smallest squared error or deviance on some held-out items decides.
  *
  * @param stage which of the counts of boosted trees that {@link MemberAnswers} has
  */
@@ -28,22 +31,24 @@ record MemberChoice(int stage, float boosted, float forest) {
    *
    * @param balanced whether the errors of all classes count the same
    */
-  static MemberChoice of(List<MemberAnswers> items, boolean balanced) {
+  static MemberChoice of(List<MemberAnswers> items, Target target, boolean balanced) {
     double[] counts = weightsOf(items, balanced);
     int last = MemberAnswers.STAGES - 1;
     int stage =
         IntStream.rangeClosed(0, last)
             .mapToObj(back -> new MemberChoice(last - back, 1, 0))
-            .min(Comparator.comparingDouble(alone -> alone.error(alone.products(items, counts))))
+            .min(
+                Comparator.comparingDouble(
+                    alone -> alone.errorsAtStage(items, target, counts).applyAsDouble(alone)))
             .orElseThrow()
             .stage;
     MemberChoice equal = new MemberChoice(stage, 1f / 3, 1f / 3);
-    double[][] products = equal.products(items, counts);
+    ToDoubleFunction<MemberChoice> error = equal.errorsAtStage(items, target, counts);
     // Kish's effective number of items, which a rare class keeps small.
     double effective =
         Math.pow(DoubleStream.of(counts).sum(), 2)
             / DoubleStream.of(counts).map(one -> one * one).sum();
-    double price = items.isEmpty() ? 1 : CAUTION * equal.error(products) / effective;
+    double price = items.isEmpty() ? 1 : CAUTION * error.applyAsDouble(equal) / effective;
     return IntStream.rangeClosed(0, STEPS)
         .boxed()
         .flatMap(
@@ -53,7 +58,7 @@ record MemberChoice(int stage, float boosted, float forest) {
                         forest ->
                             new MemberChoice(
                                 stage, (float) boosted / STEPS, (float) forest / STEPS)))
-        .min(Comparator.comparingDouble(one -> one.error(products) + price * one.inequality()))
+        .min(Comparator.comparingDouble(one -> error.applyAsDouble(one) + price * one.inequality()))
         .orElseThrow();
   }
 
@@ -69,6 +74,20 @@ record MemberChoice(int stage, float boosted, float forest) {
   /** In the order of {@link MemberAnswers#at}. */
   float[] weights() {
     return new float[] {Math.max(0, 1 - boosted - forest), boosted, forest};
+  }
+
+  /** The error of any weights, with as many boosted trees as this choice has. */
+  private ToDoubleFunction<MemberChoice> errorsAtStage(
+      List<MemberAnswers> items, Target target, double[] counts) {
+    TweedieDeviance deviance = target.deviance().orElse(null);
+    if (deviance != null) {
+      return choice ->
+          items.stream()
+              .mapToDouble(item -> deviance.loss(item.mixed(choice).answer()[0], item.wanted()[0]))
+              .sum();
+    }
+    double[][] products = products(items, counts);
+    return choice -> choice.error(products);
   }
 
   /** The sums of the products of two members' errors. */

@@ -130,6 +130,7 @@ public record TreeBlend(
     boolean single = folds() == 1;
     return MemberChoice.of(
         unlearned.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
+        target(),
         ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
   }
 

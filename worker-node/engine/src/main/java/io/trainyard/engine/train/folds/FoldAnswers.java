@@ -65,7 +65,7 @@ final class FoldAnswers {
     List<HeldOutAnswer> own = fold.heldOut(latest, target.outputs(), item -> item.half() == half);
     Optional<BestEpoch> before =
         halves.isEmpty() ? Optional.empty() : Optional.of(halves.get(half));
-    BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own));
+    BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own), target);
     if (best.epoch() == epoch || own.size() < FEWEST_CHOOSING) {
       keep(1 - half);
     }

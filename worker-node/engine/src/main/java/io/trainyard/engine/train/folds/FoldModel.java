@@ -107,7 +107,7 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
         end.iteration(),
         end.lastLoss(),
         end.validation(),
-        bestEpoch().map(epoch -> BestEpoch.better(Optional.empty(), epoch, heldOut)),
+        bestEpoch().map(epoch -> BestEpoch.of(epoch, heldOut)),
         test,
         end.itemsPerSecond(),
         training.hyperparameters(),

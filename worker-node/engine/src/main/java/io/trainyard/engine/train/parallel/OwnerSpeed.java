@@ -17,16 +17,16 @@ public final class OwnerSpeed {
   private static final double LARGEST_TELLING_SHARE = 0.65;
 
   private final int batchSize;
-  private final int shortestRound;
+  private final ShareLimits limits;
   private final StepTime step = new StepTime();
   private final Deque<Double> wholeSteps = new ArrayDeque<>();
   private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.05, 0.05, 0.05));
   private final Deque<Double> overheads = new ArrayDeque<>(List.of(0.0));
   private int sharedSteps;
 
-  public OwnerSpeed(int batchSize, int shortestRound) {
+  public OwnerSpeed(int batchSize, ShareLimits limits) {
     this.batchSize = batchSize;
-    this.shortestRound = shortestRound;
+    this.limits = limits;
   }
 
   public void learnedAlone(long nanos, long typicalStepNanos) {
@@ -67,7 +67,7 @@ public final class OwnerSpeed {
 
   public SharePlanner planner() {
     double fixedPart = Math.max(0, Math.min(LARGEST_FIXED_PART, median(fixedParts)));
-    return new SharePlanner(batchSize, fixedPart, median(overheads), shortestRound);
+    return new SharePlanner(batchSize, fixedPart, median(overheads), limits);
   }
 
   private static void remember(Deque<Double> latest, double value, int most) {

@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  *
  * @param fixedPart of a step's time, which a smaller share does not shorten; below 1
  * @param overhead what each helper costs the owner in each round
- * @param shortest the fewest iterations that are worth a round
  */
-public record SharePlanner(int batchSize, double fixedPart, double overhead, int shortest) {
+public record SharePlanner(int batchSize, double fixedPart, double overhead, ShareLimits limits) {
   /** In longer rounds, the workers' networks drift too far apart. */
   public static final int LONGEST = 200;
 
@@ -33,9 +32,6 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
 
   /** A smaller gain is within the error of the measurements. */
   private static final double LEAST_GAIN = 1.03;
-
-  /** The gradient of fewer items is mostly noise. */
-  private static final int FEWEST_ITEMS = 8;
 
   /**
    * A worker as it was measured.
@@ -66,7 +62,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
       double rounds =
           Math.max(Math.rint(left / wantedLength(workers)), Math.ceil((double) left / longest));
       Plan next = divide(workers, (int) Math.ceil(left / rounds));
-      if (Collections.min(next.division().weights()) >= FEWEST_ITEMS
+      if (Collections.min(next.division().weights()) >= limits.fewestItems()
           && next.step() * LEAST_GAIN < best.step()) {
         best = next;
       }
@@ -106,7 +102,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
     double link = workers.stream().skip(1).mapToDouble(Pace::delay).max().orElseThrow();
     double ofOwner = Math.max(2 * workers.get(0).delay(), 50 * overhead);
     double nanos = Math.max(SHORTEST_NANOS, Math.max(10 * link, ofOwner));
-    return Math.max(shortest, nanos * speed(workers) / work(workers));
+    return Math.max(limits.roundIterations(), nanos * speed(workers) / work(workers));
   }
 
   private Plan divide(List<Pace> workers, int iterations) {
@@ -135,7 +131,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, int
             .mapToDouble(pace -> (end - pace.delay()) / (iterations * pace.step()))
             .map(cost -> Math.max(0, batchSize * (cost - fixedPart) / (1 - fixedPart)))
             .toArray();
-    double factor = Math.min(1, (batchSize - FEWEST_ITEMS) / Arrays.stream(wanted).sum());
+    double factor = Math.min(1, (batchSize - limits.fewestItems()) / Arrays.stream(wanted).sum());
     int[] items = Arrays.stream(wanted).mapToInt(count -> (int) (count * factor)).toArray();
     return IntStream.concat(
             IntStream.of(batchSize - IntStream.of(items).sum()), IntStream.of(items))

@@ -70,6 +70,7 @@ final class FoldContents {
             null,
             null,
             null,
+            null,
             null);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CheckpointFile.write(TrainingCheckpoint.of("run", 1, submitted, state), bytes);

@@ -57,7 +57,7 @@ class SharePlannerTest {
   @ParameterizedTest
   @CsvSource({"1, 400, 58", "1, 100, 64", "3, 400, 23", "3, 100, 27"})
   void anOwnerKeepsMoreSpareTimeTheMoreHelpersWouldWaitForIt(int helpers, int left, int items) {
-    SharePlanner planner = new SharePlanner(128, 0, 0, 20);
+    SharePlanner planner = new SharePlanner(128, 0, 0, ShareLimits.usual(20));
     Plan plan =
         planner.plan(OWNER, Collections.nCopies(helpers, new Pace("laptop", 10e6, 0)), left, 200);
 
@@ -65,6 +65,7 @@ class SharePlannerTest {
   }
 
   private static Plan plan(double fixedPart, Pace owner, Pace... helpers) {
-    return new SharePlanner(128, fixedPart, 0, 20).plan(owner, List.of(helpers), 400, 200);
+    return new SharePlanner(128, fixedPart, 0, ShareLimits.usual(20))
+        .plan(owner, List.of(helpers), 400, 200);
   }
 }

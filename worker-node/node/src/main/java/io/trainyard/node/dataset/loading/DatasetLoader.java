@@ -90,6 +90,10 @@ public final class DatasetLoader implements AutoCloseable {
     return loaded;
   }
 
+  public TemporaryFolder temporaryFiles() {
+    return files;
+  }
+
   /** For a run's log: where the chunks came from. */
   public String describeReads(LoadedDataset dataset) {
     return cache.describeReads(dataset.reads().hits(), dataset.reads().misses());

@@ -1,7 +1,6 @@
 package io.trainyard.node.dataset.upload;
 
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.DataKinds;
@@ -36,7 +35,7 @@ public record UploadParser(FreeDiskCheck disk) {
     try {
       ParsedDataset dataset = readOrGuess(upload, folder);
       if (upload.options().predict() == LabelKind.TAGS
-          && TagLabel.of(dataset.preparation()) == null) {
+          && LabelKind.of(dataset.preparation()) != LabelKind.TAGS) {
         dataset.close();
         throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, upload.name());
       }

@@ -6,6 +6,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.ErrorCode;
@@ -238,7 +239,7 @@ final class AdditionReader {
       if (one.item() == null
           && (label == null
               || (GapWords.isNoLabel(label, manifest.labels())
-                  && preparation.tagLabel() == null))) {
+                  && LabelKind.of(preparation) != LabelKind.TAGS))) {
         unlabelled++;
         return;
       }

@@ -7,6 +7,8 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.staging.ClassNumbering;
@@ -72,9 +74,10 @@ public record LabelTexts(DatasetManifest manifest) {
     if (kind() == LabelKind.NUMBER) {
       return Double.toString(number(written, item));
     }
-    TagLabel tags = TagLabel.of(manifest.preparation());
     List<String> names =
-        tags == null ? List.of(written.strip()) : TagCells.parse(written, tags.separator());
+        LabelType.of(manifest) instanceof TagSet tags
+            ? TagCells.parse(written, tags.source().separator())
+            : List.of(written.strip());
     if (!names.stream().allMatch(ClassNumbering::isValidName)) {
       throw invalid("label", "The label of %s must have 1 to 80 printable characters.", item);
     }

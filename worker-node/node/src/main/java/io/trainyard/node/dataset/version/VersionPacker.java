@@ -9,6 +9,8 @@ import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.dataset.VersionInfo;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemGroups;
@@ -94,7 +96,7 @@ record VersionPacker(
   /** Numbers the groups of the added items label by label, so that each fold gets its share. */
   private int[] turns() {
     Comparator<Added> byLabel =
-        NumberLabel.of(plan.parent().manifest().preparation()) == null
+        LabelType.of(plan.parent().manifest()).kind() != LabelKind.NUMBER
             ? Comparator.comparing(Added::label)
             : Comparator.comparingDouble(item -> Double.parseDouble(item.label()));
     Map<String, Integer> turns = new HashMap<>();
@@ -166,9 +168,13 @@ record VersionPacker(
     if (column < 0 || column >= origin.cells().size()) {
       return origin;
     }
-    NumberLabel number = NumberLabel.of(plan.parent().manifest().preparation());
+    LabelType type = LabelType.of(plan.parent().manifest());
     List<String> cells = new ArrayList<>(origin.cells());
-    cells.set(column, number == null ? label : number.textOf(Double.parseDouble(label)));
+    cells.set(
+        column,
+        type instanceof OneNumber number
+            ? number.scale().textOf(Double.parseDouble(label))
+            : label);
     return new ItemOrigin(origin.file(), origin.line(), cells);
   }
 

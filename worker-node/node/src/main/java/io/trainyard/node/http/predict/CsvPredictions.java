@@ -1,10 +1,10 @@
 package io.trainyard.node.http.predict;
 
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.internal.label.ClassColumns;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Writes items with their original columns, the predicted class and its probability, or the
@@ -26,7 +24,9 @@ import java.util.stream.Stream;
 final class CsvPredictions implements PredictionReceiver {
   private final OutputStream out;
   private final boolean remarks;
+  private final boolean probabilities;
   private final int top;
+  private List<String> ofClasses = List.of();
   private int columns;
   private List<String> answers = List.of();
 
@@ -36,41 +36,28 @@ final class CsvPredictions implements PredictionReceiver {
    * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
    *     columns for the answer
    * @param top for how many classes there are columns, if the model has so many
+   * @param probabilities whether to end with the {@link ClassColumns}
    */
-  CsvPredictions(OutputStream out, boolean remarks, int top) {
+  CsvPredictions(OutputStream out, boolean remarks, int top, boolean probabilities) {
+    this.probabilities = probabilities;
     this.top = top;
     this.out = out;
     this.remarks = remarks;
   }
 
   @Override
-  public void begin(List<String> names, int classes) throws IOException {
-    writeHeader(
-        names, classes == 0 ? PredictedNumber.COLUMNS : classColumns(Math.min(top, classes)));
-  }
-
-  @Override
-  public void beginTags(List<String> names, List<String> tags) throws IOException {
-    writeHeader(names, PredictedTags.columns(tags.stream()));
-  }
-
-  private void writeHeader(List<String> names, List<String> ofAnswer) throws IOException {
+  public void begin(List<String> names, LabelType label) throws IOException {
     columns = names.size();
-    answers = ofAnswer;
+    answers = label.answerColumns(top);
     List<String> header = new ArrayList<>(names);
     answers.forEach(name -> header.add(unused(name, header)));
     if (remarks) {
       header.add(unused(Remarks.UNFAMILIAR, header));
       header.add(unused(Remarks.NOTES, header));
     }
+    ofClasses = probabilities ? ClassColumns.names(label) : List.of();
+    ofClasses.forEach(name -> header.add(unused(name, header)));
     out.write(bytes(header));
-  }
-
-  private static List<String> classColumns(int classes) {
-    return IntStream.rangeClosed(1, classes)
-        .mapToObj(rank -> rank == 1 ? "" : Integer.toString(rank))
-        .flatMap(rank -> Stream.of("prediction" + rank, "probability" + rank))
-        .toList();
   }
 
   /** The name, or the name with a number if a column of the table has it. */
@@ -110,6 +97,9 @@ final class CsvPredictions implements PredictionReceiver {
       line.add(
           Objects.requireNonNullElseGet(
               prediction.error(), () -> String.join(" ", prediction.remarks())));
+    }
+    if (!ofClasses.isEmpty()) {
+      line.addAll(ClassColumns.cells(prediction.classes()));
     }
     byte[] bytes = bytes(line);
     return () -> out.write(bytes);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -24,7 +25,7 @@ final class JsonPredictions implements PredictionReceiver, AutoCloseable {
   }
 
   @Override
-  public void begin(List<String> columns, int classes) throws IOException {
+  public void begin(List<String> columns, LabelType label) throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart(PREDICTIONS);
   }

@@ -2,6 +2,7 @@ package io.trainyard.node.http.predict;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.forecast.ForecastTotal;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.data.kind.Item;
@@ -73,7 +74,10 @@ record PredictionAnswerWriter(
   private AnswerHead write(Items items, OutputStream out) throws IOException {
     if (query.csv()) {
       PredictionList summary =
-          classify(items, query.top(), new CsvPredictions(out, query.remarks(), query.top()));
+          classify(
+              items,
+              query.top(),
+              new CsvPredictions(out, query.remarks(), query.top(), query.probabilities()));
       List<ForecastTotal> first =
           summary.totals().stream().limit(PredictionList.TOTALS_IN_HEADER).toList();
       return new AnswerHead(
@@ -91,7 +95,8 @@ record PredictionAnswerWriter(
 
   private PredictionList classify(Items items, int top, PredictionReceiver receiver)
       throws IOException {
-    return (query.strict() ? predictor.strict() : predictor)
+    return predictor
+        .reading(query.rows())
         .predictAll(query.model(), items, top, whileConnected(receiver));
   }
 
@@ -99,18 +104,13 @@ record PredictionAnswerWriter(
   private PredictionReceiver whileConnected(PredictionReceiver receiver) {
     return new PredictionReceiver() {
       @Override
-      public void begin(List<String> columns, int classes) throws IOException {
-        receiver.begin(columns, classes);
+      public void begin(List<String> columns, LabelType label) throws IOException {
+        receiver.begin(columns, label);
       }
 
       @Override
       public boolean onlyTotals() {
         return query.totals();
-      }
-
-      @Override
-      public void beginTags(List<String> columns, List<String> tags) throws IOException {
-        receiver.beginTags(columns, tags);
       }
 
       @Override

@@ -5,6 +5,7 @@ import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RouteRequest;
+import io.trainyard.node.service.Predictor;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -12,7 +13,7 @@ import io.vertx.ext.web.RoutingContext;
  *
  * @param body the format of the request's body
  * @param top how many classes to return for each item
- * @param strict whether to refuse rows that would have notes
+ * @param probabilities whether CSV of two classes ends with a column for each
  * @param remarks whether CSV has the columns for the remarks of each item
  * @param totals whether to answer with the total of each series of a forecast
  * @param csv whether to answer with CSV instead of JSON
@@ -24,8 +25,9 @@ record PredictionsQuery(
     int top,
     Invert invert,
     Fit fit,
-    boolean strict,
+    Predictor.RowOptions rows,
     boolean remarks,
+    boolean probabilities,
     boolean totals,
     boolean csv,
     boolean pretty) {
@@ -42,8 +44,9 @@ record PredictionsQuery(
         request.intParameter("top", csv ? 1 : DEFAULT_TOP, 1, MAX_TOP),
         request.enumParameter("invert", Invert.class).orElse(Invert.AUTO),
         request.enumParameter("fit", Fit.class).orElse(Fit.AUTO),
-        request.booleanParameter("strict"),
+        request.rowOptions(),
         request.booleanParameter("remarks"),
+        request.booleanParameter("probabilities"),
         request.booleanParameter("totals"),
         csv,
         request.query().containsKey(QueryParameterCheck.PRETTY));

@@ -71,7 +71,6 @@ public record SingleItemPredictRoutes(Predictor predictor) {
     Invert invert = request.enumParameter("invert", Invert.class).orElse(Invert.AUTO);
     Fit fit = request.enumParameter("fit", Fit.class).orElse(Fit.AUTO);
     Item item = item(request, invert, fit);
-    return (request.booleanParameter("strict") ? predictor.strict() : predictor)
-        .predict(request.pathParameter("model"), item);
+    return predictor.reading(request.rowOptions()).predict(request.pathParameter("model"), item);
   }
 }

@@ -5,15 +5,18 @@ import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
-import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.engine.assessment.AtThreshold;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.cache.StoredFiles;
+import io.trainyard.node.dataset.ItemIndex;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.predict.ModelFileReference;
@@ -73,14 +76,33 @@ public final class AssessmentService implements Assessments {
   public Assessment assessment(String model, int limit, int offset) throws IOException {
     Run run = new ModelResolver(registry.get()).runWithModel(model);
     Stored stored = stored(run);
-    boolean decided = run.annotations().threshold() != null;
-    List<Finding> open =
-        stored.assessment().findings().stream()
-            .filter(one -> !(decided && one.remedy().action().equals(Remedy.THRESHOLD)))
-            .toList();
-    return new AssessedItemLoader(items, stored.datasetId())
-        .page(stored.assessment().withFindings(open), limit, offset)
-        .withVerdict();
+    Double threshold = run.annotations().threshold();
+    AssessedItemLoader loader = new AssessedItemLoader(items, stored.datasetId());
+    if (threshold == null || stored.assessment().curve() == null) {
+      return loader.page(stored.assessment(), limit, offset).withVerdict();
+    }
+    Assessment now = loader.page(at(run, threshold).assessment(), limit, offset).withVerdict();
+    return loader
+        .page(stored.assessment().withFindings(now.findings()), limit, offset)
+        .withVerdict()
+        .withThreshold(now);
+  }
+
+  public @Nullable Estimate estimateAt(Run run, double threshold) throws IOException {
+    return at(run, threshold).assessment().estimate();
+  }
+
+  private AtThreshold at(Run run, double threshold) throws IOException {
+    return new AtThreshold(stored(run).assessment(), improvements.answersOf(run), threshold);
+  }
+
+  /** Answers that were stored without their probabilities stay those without a threshold. */
+  private HeldOutPredictions predictions(Run run, ItemIndex index) throws IOException {
+    Double threshold = run.annotations().threshold();
+    AtThreshold now = at(run, Objects.requireNonNullElse(threshold, Threshold.EVEN));
+    return threshold == null || now.answers().isEmpty()
+        ? new HeldOutPredictions(now.stored(), now.heldOut(), index)
+        : new HeldOutPredictions(now.assessment(), now.answers(), index);
   }
 
   @Override
@@ -95,14 +117,7 @@ public final class AssessmentService implements Assessments {
           "model",
           "The model has learned another dataset, or another version of this one.");
     }
-    return lister(dataset)
-        .page(
-            filter,
-            run.result(),
-            index ->
-                new HeldOutPredictions(
-                    stored(run).assessment(), improvements.answersOf(run), index),
-            page);
+    return lister(dataset).page(filter, run, index -> predictions(run, index), page);
   }
 
   private ItemLister lister(String dataset) {

@@ -3,10 +3,10 @@ package io.trainyard.node.master.assessment;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.node.dataset.ItemIndex;
 import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.service.Assessments;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ItemLister {
   private final String dataset;
   private final ItemIndex index;
   private final AssessedItemLoader.Items items;
-  private @Nullable RunResult model;
+  private @Nullable Run model;
   private HeldOutPredictions answers = HeldOutPredictions.NONE;
   private @Nullable ItemFilter filtered;
   private int[] found = {};
@@ -49,7 +49,7 @@ final class ItemLister {
    * @param asked the model of the filter; null if it has none
    */
   synchronized ItemList page(
-      ItemFilter filter, @Nullable RunResult asked, AnswerReader reader, Assessments.Page page)
+      ItemFilter filter, @Nullable Run asked, AnswerReader reader, Assessments.Page page)
       throws IOException {
     if (!Objects.equals(asked, model)) {
       answers = reader.read(index);

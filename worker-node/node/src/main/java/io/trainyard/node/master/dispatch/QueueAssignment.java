@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Assigns queued runs to workers. A pure function of the run registry and the heartbeats. */
 final class QueueAssignment {
@@ -35,14 +35,14 @@ final class QueueAssignment {
    *
    * @param workers live workers whose heartbeats show their current free slots
    * @param ready the dataset of a run that may start now; empty if the run must wait
-   * @param canRead whether a worker can train on a dataset
+   * @param canTrain whether the worker knows the format of the run and its dataset
    * @param pending the event for a run that is still on its way to the journal
    */
   static List<PlannedAttempt> plan(
       RunRegistry registry,
       List<Heartbeat.OfWorker> workers,
       Function<Run, Optional<String>> ready,
-      BiPredicate<Heartbeat.OfWorker, String> canRead,
+      Predicate<PlannedAttempt> canTrain,
       Function<String, Optional<JournalEvent>> pending) {
     Map<String, Integer> free = freeSlots(registry, workers);
     if (free.values().stream().noneMatch(slots -> slots > 0)) {
@@ -68,7 +68,10 @@ final class QueueAssignment {
       String dataset = ready.apply(run).orElse(null);
       if (dataset != null) {
         idle.stream()
-            .filter(worker -> canRead.test(worker, dataset))
+            .filter(
+                worker ->
+                    canTrain.test(
+                        new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset)))
             .min(workerPreference(run, busySlots(workers, free)))
             .ifPresent(
                 worker -> {

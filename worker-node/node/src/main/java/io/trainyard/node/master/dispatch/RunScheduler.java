@@ -60,7 +60,7 @@ final class RunScheduler {
             registry,
             availableWorkers(),
             waitReasons::readyDataset,
-            waitReasons::canRead,
+            attempt -> waitReasons.canRead(attempt.worker(), attempt.run(), attempt.datasetId()),
             decisions::pending)
         .forEach(attempt -> open(attempt, registry));
   }

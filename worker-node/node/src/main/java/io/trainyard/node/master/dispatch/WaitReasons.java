@@ -57,8 +57,9 @@ public record WaitReasons(
   }
 
   /** A worker of an older version would ignore a part of the dataset, and store a wrong model. */
-  boolean canRead(Heartbeat.OfWorker worker, String datasetId) {
-    return datasets.format(datasetId) <= Objects.requireNonNullElse(worker.format(), UNSTATED);
+  boolean canRead(Heartbeat.OfWorker worker, Run run, String datasetId) {
+    return Math.max(run.formatOfSettings(), datasets.format(datasetId))
+        <= Objects.requireNonNullElse(worker.format(), UNSTATED);
   }
 
   /** Why a run that may start has to fail at once; empty if it can train. */
@@ -106,7 +107,7 @@ public record WaitReasons(
       return StateExplanation.of(
           workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
     }
-    if (up.stream().noneMatch(one -> canRead(one, datasetId))) {
+    if (up.stream().noneMatch(one -> canRead(one, run, datasetId))) {
       return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);

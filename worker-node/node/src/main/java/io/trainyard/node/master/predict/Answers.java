@@ -1,14 +1,15 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.tags.Tags;
-import io.trainyard.engine.targets.Numbers;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -26,21 +27,23 @@ final class Answers {
       return new ItemPrediction(
           name, List.of(), item.picture(), "Its numbers are too large for the model.");
     }
-    PredictedTags tags = null;
-    if (TagLabel.of(model.preparation()) != null) {
-      tags = Tags.prediction(answer, model.labels(), model.calibration());
-    }
-    NumberLabel label = NumberLabel.of(model.preparation());
+    LabelType label = model.label();
+    PredictedTags tags =
+        label instanceof TagSet
+            ? Tags.prediction(answer, model.labels(), model.calibration())
+            : null;
     return new ItemPrediction(
         name,
         tags != null
             ? ClassRanking.ofTags(answer, model.labels(), tags)
-            : label == null
+            : label instanceof OneClass
                 ? ClassRanking.best(answer, model.labels(), top, open.threshold())
                 : List.of(),
         item.picture(),
         null,
-        label == null ? null : new Numbers(label).prediction(answer[0], model.rangeMargin()),
+        label instanceof OneNumber
+            ? model.numbers().prediction(answer[0], model.rangeMargin())
+            : null,
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),
         item.notes(),

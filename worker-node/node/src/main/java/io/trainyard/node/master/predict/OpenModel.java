@@ -1,13 +1,16 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.engine.encoder.AdaptedEmbedding;
+import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +27,14 @@ record OpenModel(
     @Nullable NoveltyDetector familiarity,
     int batchSize,
     boolean wasCached,
-    @Nullable HeapModel inHeap) {
+    @Nullable HeapModel inHeap,
+    @Nullable Adapters adapters) {
 
-  /** 0 if the model predicts a number. */
-  int classes() {
-    return NumberLabel.of(provenance.preparation()) == null ? provenance.classes() : 0;
+  /** The step in front of the network, with what fine-tuning has changed. */
+  Optional<Embedding> embedding() {
+    return provenance
+        .embedding()
+        .map(frozen -> adapters == null ? frozen : new AdaptedEmbedding(frozen, adapters));
   }
 
   /** Null if the more probable class wins. */

@@ -2,9 +2,10 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.ItemSink;
@@ -64,18 +65,15 @@ final class PredictionBatch implements ItemSink {
   private record Formatted(ItemPrediction prediction, Delivery delivery) {}
 
   @Override
-  public void begin(List<String> columns, @Nullable LabelColumn label) throws IOException {
-    TagLabel tags = TagLabel.of(model.provenance().preparation());
-    if (tags == null) {
-      agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
-      receiver.begin(columns, model.classes());
-    } else {
+  public void begin(List<String> columns, @Nullable LabelColumn column) throws IOException {
+    LabelType label = model.provenance().label();
+    if (column != null) {
       agreement =
-          label == null
-              ? null
-              : new TagAgreement(model.provenance().labels(), tags.separator(), label);
-      receiver.beginTags(columns, model.provenance().labels());
+          label instanceof TagSet tags
+              ? new TagAgreement(tags.names(), tags.source().separator(), column)
+              : new ClassAgreement(model.provenance().labels(), column);
     }
+    receiver.begin(columns, label);
   }
 
   @Override

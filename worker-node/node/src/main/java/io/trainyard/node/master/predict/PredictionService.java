@@ -1,11 +1,12 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
@@ -19,6 +20,7 @@ import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
@@ -47,7 +49,7 @@ public final class PredictionService implements Predictor {
   private final Function<String, DatasetManifest> manifests;
   private final TestData testData;
   private final LongSupplier nanoTime;
-  private final boolean isStrict;
+  private final RowOptions rows;
 
   private PredictionService(
       Supplier<RunRegistry> registry,
@@ -55,13 +57,13 @@ public final class PredictionService implements Predictor {
       Function<String, DatasetManifest> manifests,
       TestData testData,
       LongSupplier nanoTime,
-      boolean isStrict) {
+      RowOptions rows) {
     this.registry = registry;
     this.networks = networks;
     this.manifests = manifests;
     this.testData = testData;
     this.nanoTime = nanoTime;
-    this.isStrict = isStrict;
+    this.rows = rows;
   }
 
   /**
@@ -85,12 +87,12 @@ public final class PredictionService implements Predictor {
         manifests,
         testData,
         nanoTime,
-        false);
+        new RowOptions(false, DateOrder.AS_TRAINED));
   }
 
   @Override
-  public Predictor strict() {
-    return new PredictionService(registry, networks, manifests, testData, nanoTime, true);
+  public Predictor reading(RowOptions options) {
+    return new PredictionService(registry, networks, manifests, testData, nanoTime, options);
   }
 
   @Override
@@ -99,7 +101,8 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     ItemPreparer preparer = preparerOf(open.provenance());
     preparer.checkKind(item.getClass());
-    PreparedItem prepared = isStrict ? preparer.prepare(item).strictly() : preparer.prepare(item);
+    PreparedItem prepared =
+        rows.strict() ? preparer.prepare(item).strictly() : preparer.prepare(item);
     StoredNetworks.Answer answer = networks.predict(open, List.of(prepared.content())).get(0);
     ItemPrediction prediction = Answers.of(open, "1", prepared, answer, answer.numbers().length);
     if (prediction.error() != null) {
@@ -119,8 +122,8 @@ public final class PredictionService implements Predictor {
     DatasetManifest manifest = manifests.apply(trained.datasetId());
     ItemPreparer preparer = preparerOf(trained);
     preparer.checkKind(item.getClass());
-    float[] numbers =
-        networks.networkInputs(open, List.of(preparer.prepare(item).content())).get(0);
+    // Only the frozen encoder has stored embeddings.
+    float[] numbers = networks.embed(embedding, preparer.prepare(item).content());
     List<Split> pooled =
         Boolean.TRUE.equals(manifest.testDrawn())
             ? List.of(Split.values())
@@ -149,13 +152,12 @@ public final class PredictionService implements Predictor {
   @Override
   public SampleList testItems(String model, int actual, int predicted) throws IOException {
     OpenModel open = open(model);
-    if (NumberLabel.of(open.provenance().preparation()) != null) {
+    LabelType label = open.provenance().label();
+    if (!(label instanceof OneClass)) {
       throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, "The model predicts a number, so it has no classes.");
-    }
-    if (TagLabel.of(open.provenance().preparation()) != null) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, "The model predicts tags, so it has no classes.");
+          ErrorCode.INVALID_REQUEST,
+          "The model predicts %s, so it has no classes."
+              .formatted(label instanceof TagSet ? "tags" : "a number"));
     }
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
     return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);
@@ -170,14 +172,14 @@ public final class PredictionService implements Predictor {
     Optional<WholeTables> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
       ModelInUse inUse = networks.inUse(open);
-      WholeTableAnswers answers = new WholeTableAnswers(receiver, isStrict);
+      WholeTableAnswers answers = new WholeTableAnswers(open.provenance().label(), receiver, rows);
       List<String> notes = answers.answer(whole.get(), inUse, items, preparer);
       return open.toList(List.of(), notes, millisecondsSince(start)).withTotals(answers.totals());
     }
     if (receiver.onlyTotals()) {
       throw WholeTables.withoutTotals();
     }
-    PredictionBatch batch = new PredictionBatch(networks, open, top, isStrict, receiver);
+    PredictionBatch batch = new PredictionBatch(networks, open, top, rows.strict(), receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));
     batch.flush();
     notes.addAll(batch.notes());
@@ -210,7 +212,9 @@ public final class PredictionService implements Predictor {
           ErrorCode.MODEL_TOO_LARGE,
           "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");
     }
-    return DataKinds.of(new ModelPreparations(manifests).of(model)).preparer(shape);
+    return DataKinds.of(new ModelPreparations(manifests).of(model))
+        .preparer(shape)
+        .reading(rows.dates());
   }
 
   private OpenModel open(String model) {

@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.model.HeapModel;
@@ -77,15 +78,19 @@ final class StoredNetworks {
   /** The numbers that the network receives for each item. */
   List<float[]> networkInputs(OpenModel model, List<ItemContent> items) {
     return model
-        .provenance()
         .embedding()
         .map(embedding -> encoder.embed(embedding, items))
         .orElseGet(() -> items.stream().map(ItemContent::numbers).toList());
   }
 
+  float[] embed(Embedding embedding, ItemContent item) {
+    return encoder.embed(embedding, List.of(item)).get(0);
+  }
+
   /** The model with its network, and with the pretrained forecaster if it has one. */
   ModelInUse inUse(OpenModel model) {
-    return new ModelInUse(model.provenance(), inputs -> classify(model, inputs), encoder::forecast);
+    return new ModelInUse(
+        model.provenance().hyperparameters(), inputs -> classify(model, inputs), encoder::forecast);
   }
 
   /** The model's answer for the numbers that the network receives. */
@@ -113,7 +118,8 @@ final class StoredNetworks {
         model.familiarity(),
         batchSize(model),
         cached,
-        model instanceof HeapModel heap ? heap : null);
+        model instanceof HeapModel heap ? heap : null,
+        model.adapters());
   }
 
   /** The items of a batch are on the heap, and much larger than their embeddings. */

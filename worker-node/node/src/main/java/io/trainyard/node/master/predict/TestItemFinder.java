@@ -48,7 +48,7 @@ final class TestItemFinder {
   SampleList find(int actual, int predicted) throws IOException {
     List<ItemSample> found = new ArrayList<>();
     Iterator<Chunk> rest = testData.chunks(manifest).iterator();
-    Optional<Embedding> embedding = model.provenance().embedding();
+    Optional<Embedding> embedding = model.embedding();
     Map<Integer, List<EncodingJob>> jobs =
         embedding.stream()
             .flatMap(step -> EncodingJob.of(manifest, Split.TEST, step).stream())

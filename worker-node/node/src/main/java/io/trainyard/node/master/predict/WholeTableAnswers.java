@@ -3,14 +3,17 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.ItemReader;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -28,14 +31,16 @@ final class WholeTableAnswers implements WholeTables.Answers {
   /** Only the ending tells a table of one row from a JSON document. */
   private static final String ROWS = "rows.jsonl";
 
+  private final LabelType label;
   private final PredictionReceiver receiver;
-  private final boolean strict;
+  private final Predictor.RowOptions options;
   private final List<ForecastTotal> totals = new ArrayList<>();
   private List<String> notes = List.of();
 
-  WholeTableAnswers(PredictionReceiver receiver, boolean strict) {
+  WholeTableAnswers(LabelType label, PredictionReceiver receiver, Predictor.RowOptions options) {
+    this.label = label;
     this.receiver = receiver;
-    this.strict = strict;
+    this.options = options;
   }
 
   /** Returns the notes about the table. */
@@ -71,9 +76,14 @@ final class WholeTableAnswers implements WholeTables.Answers {
 
   @Override
   public void begin(List<String> columns, List<String> aboutTable) throws IOException {
-    PreparedItem.refuseNotes(strict ? aboutTable : List.of());
+    PreparedItem.refuseNotes(options.strict() ? aboutTable : List.of());
     notes = aboutTable;
-    receiver.begin(columns, 0);
+    receiver.begin(columns, label);
+  }
+
+  @Override
+  public DateOrder dates() {
+    return options.dates();
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
-import io.trainyard.data.DataKinds;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
@@ -153,29 +153,59 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       throw e;
     }
     announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
+    ModelProvenance submitted = prepared.provenance();
+    if (submitted.hyperparameters().fineTunes()) {
+      TuningData.checkDisk(
+          submitted, prepared.manifest(), resources, attemptSpec.checkpoints().isEmpty());
+    }
     long start = System.nanoTime();
     LoadedDataset dataset =
-        new AttemptDataLoader(attemptSpec, resources, ledger, reporter, control)
-            .load(prepared.provenance());
+        new AttemptDataLoader(attemptSpec, resources, ledger, reporter, control).load(submitted);
+    TrainingJob plain = new RunDatasets(resources).job(submitted, dataset, control::retryUntilStop);
+    if (submitted.hyperparameters().fineTunes()) {
+      return fineTune(prepared, plain, start);
+    }
+    TrainingJob job = prepared.startingState().applyTo(plain, attemptSpec.steering());
     return train(
-        prepared.provenance(),
-        prepared.startingState(),
-        dataset,
-        (System.nanoTime() - start) / NANOS);
+        prepared, job, start, finished -> ModelSaver.Candidate.of(submitted, job, finished));
+  }
+
+  private SessionOutcome fineTune(Prepared prepared, TrainingJob frozen, long loadStart)
+      throws IOException {
+    try (TuningData data =
+        TuningData.open(
+            prepared.provenance(),
+            resources,
+            List.of(Split.values()),
+            split -> resources.data().chunks(prepared.manifest(), split, control::retryUntilStop),
+            control::step)) {
+      FineTuning tuning =
+          new FineTuning(
+              prepared.provenance(), prepared.manifest(), frozen, data, reporter, control);
+      TrainingJob job =
+          tuning.job(plain -> prepared.startingState().applyTo(plain, attemptSpec.steering()));
+      return train(prepared, job, loadStart, tuning::better);
+    }
+  }
+
+  private interface ModelMaker {
+    ModelSaver.Candidate of(TrainingOutcome.Finished finished) throws IOException;
   }
 
   /** What to train, and the state to start from. */
-  private record Prepared(ModelProvenance provenance, StartingState startingState) {}
+  private record Prepared(
+      ModelProvenance provenance, DatasetManifest manifest, StartingState startingState) {}
 
   private Prepared prepare() {
     attemptSpec.spec().hyperparameters().requireKnown();
+    DatasetManifest manifest =
+        control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
     ModelProvenance submitted =
-        provenance(
-            control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId())));
+        RunDatasets.provenance(attemptSpec.spec(), attemptSpec.datasetId(), manifest);
     submitted.layout();
     StartingStateFinder finder = new StartingStateFinder(resources.blobs());
     return new Prepared(
-        submitted, control.retryUntilStop(() -> finder.find(attemptSpec, submitted)));
+        submitted, manifest, control.retryUntilStop(() -> finder.find(attemptSpec, submitted)));
   }
 
   /**
@@ -208,30 +238,17 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             + (iteration == 0 ? "" : ", from iteration " + iteration));
   }
 
-  private SessionOutcome train(
-      ModelProvenance submitted,
-      StartingState startingState,
-      LoadedDataset dataset,
-      double loadSeconds)
+  private SessionOutcome train(Prepared prepared, TrainingJob job, long loadStart, ModelMaker maker)
       throws IOException {
-    TrainingJob job =
-        startingState.applyTo(
-            TrainingJob.of(
-                    submitted.layout(),
-                    submitted.hyperparameters(),
-                    dataset.training(),
-                    dataset.validation(),
-                    dataset.test())
-                .withGroups(resources.data().groups(dataset.manifest(), control::retryUntilStop)),
-            attemptSpec.steering());
+    double loadSeconds = (System.nanoTime() - loadStart) / NANOS;
     DataChanges changes =
-        new OriginalLabels(resources.data().versions(dataset.manifest(), control::retryUntilStop))
+        new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))
             .changes(attemptSpec.earlier(), control::countStep);
     CheckpointSaver checkpointSaver =
         new CheckpointSaver(
             attemptSpec,
-            submitted,
-            startingState.iteration(),
+            prepared.provenance(),
+            prepared.startingState().iteration(),
             resources,
             saved -> listener.checkpointSaved(saved.outOf(reporter.progress().totalIterations())));
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
@@ -260,7 +277,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(submitted, job, trees.addTo(finished), assessor(changes, answers), loadSeconds)
+          ? finish(maker, trees.addTo(finished), assessor(changes, answers), loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
@@ -287,17 +304,23 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome finish(
-      ModelProvenance submitted,
-      TrainingJob job,
+      ModelMaker maker,
       TrainingOutcome.Finished finished,
       ModelAssessor assessor,
       double loadSeconds)
       throws IOException {
+    long start = System.nanoTime();
+    ModelSaver.Candidate candidate = maker.of(finished);
+    double choiceSeconds = (System.nanoTime() - start) / NANOS;
     reporter.enterPhase(RunProgress.Phase.SAVING);
-    RunResult result =
-        new ModelSaver(resources.blobs()::putVerified, assessor)
-            .save(attemptSpec, submitted, job, finished, loadSeconds, control);
-    return new SessionOutcome.Finished(result.withComputers(ledger.computers()));
+    try {
+      RunResult result =
+          new ModelSaver(resources.blobs()::putVerified, assessor)
+              .save(attemptSpec, candidate, loadSeconds, choiceSeconds, control);
+      return new SessionOutcome.Finished(result.withComputers(ledger.computers()));
+    } finally {
+      candidate.model().release();
+    }
   }
 
   private SessionOutcome diverged(TrainingOutcome.Diverged diverged, CheckpointSaver saver) {
@@ -322,17 +345,6 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       reporter.warn("the best network could not be stored: " + e.getMessage());
       return false;
     }
-  }
-
-  private ModelProvenance provenance(DatasetManifest manifest) {
-    return ModelProvenance.untrained(
-        attemptSpec.spec().model(),
-        attemptSpec.datasetId(),
-        manifest.synthetic(),
-        manifest.itemShape(),
-        manifest.labels(),
-        attemptSpec.spec().hyperparameters(),
-        DataKinds.preparationOf(manifest));
   }
 
   private void logOutcome(SessionOutcome outcome) {

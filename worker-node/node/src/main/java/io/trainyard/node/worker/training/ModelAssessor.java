@@ -3,6 +3,7 @@ package io.trainyard.node.worker.training;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Score;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
@@ -14,6 +15,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
@@ -35,6 +37,7 @@ record ModelAssessor(
       TrainedModel model,
       Optional<Assessment> assessment,
       Optional<ModelAnswers> answers,
+      Score testScore,
       @Nullable NumberErrors testErrors) {}
 
   Assessed assess(
@@ -47,19 +50,29 @@ record ModelAssessor(
     if (own.isPresent()) {
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
         ModelInUse inUse =
-            new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
-        WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
+            new ModelInUse(
+                model.provenance().hyperparameters(), model::predictNumbers, pretrained::forecast);
+        WholeTables.Judged judged = own.get().judge(inUse, () -> step(control));
         return new Assessed(
-            judged.model(), Optional.of(judged.assessment()), Optional.empty(), judged.errors());
+            model.with(model.provenance().withPreparation(judged.preparation())),
+            Optional.of(judged.assessment()),
+            Optional.empty(),
+            finished.test().score(),
+            judged.errors());
       }
     }
     TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
     Optional<Assessor.Result> found = ofHeldOut(safe, job, finished.heldOut(), control);
+    EvaluationResult test =
+        job.layout()
+            .target()
+            .calibrated(finished.test(), finished.heldOut(), safe.provenance().calibration());
     return new Assessed(
         safe,
         found.map(Assessor.Result::assessment),
         found.map(Assessor.Result::answers),
-        finished.test().errors());
+        test.score(),
+        test.errors());
   }
 
   /** The model as it is if that fails; its predictions then have no mark. */

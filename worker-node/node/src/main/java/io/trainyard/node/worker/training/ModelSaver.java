@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
@@ -32,33 +33,47 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   }
 
   /**
-   * Stores the model; retries while the store is unavailable.
+   * A model that is to be assessed and stored.
    *
-   * @param submitted describes the run as it was submitted
-   * @param job has the items as the network receives them
+   * @param job has the items as its networks receive them
+   * @param completion adds what only the run knows to the assessment
    */
-  RunResult save(
-      AttemptSpec attemptSpec,
-      ModelProvenance submitted,
+  record Candidate(
+      TrainedModel model,
       TrainingJob job,
       TrainingOutcome.Finished finished,
+      UnaryOperator<Assessment> completion) {
+    static Candidate of(
+        ModelProvenance submitted, TrainingJob job, TrainingOutcome.Finished finished) {
+      return new Candidate(
+          new TrainedModel(finished.networks(), provenance(submitted, finished))
+              .withTrees(finished.trees()),
+          job,
+          finished,
+          UnaryOperator.identity());
+    }
+  }
+
+  static ModelProvenance provenance(ModelProvenance submitted, TrainingOutcome.Finished finished) {
+    return submitted
+        .withProgress(
+            finished.hyperparameters(), finished.epochs(), Math.toIntExact(finished.iteration()))
+        .withMargin(finished.margin());
+  }
+
+  /** Stores the model; retries while the store is unavailable. Choosing it counts as testing. */
+  RunResult save(
+      AttemptSpec attemptSpec,
+      Candidate candidate,
       double loadSeconds,
+      double choiceSeconds,
       TrainingControl control)
       throws IOException {
     long start = System.nanoTime();
-    ModelProvenance provenance =
-        submitted
-            .withProgress(
-                finished.hyperparameters(),
-                finished.epochs(),
-                Math.toIntExact(finished.iteration()))
-            .withMargin(finished.margin());
+    ModelProvenance provenance = candidate.model().provenance();
+    TrainingOutcome.Finished finished = candidate.finished();
     ModelAssessor.Assessed judged =
-        assessor.assess(
-            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
-            job,
-            finished,
-            control);
+        assessor.assess(candidate.model(), candidate.job(), finished, control);
     boolean backtested = provenance.kind().wholeTables().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
     Optional<Assessment> assessment = judged.assessment();
@@ -78,19 +93,17 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         result(
             model,
             finished,
-            job.layout()
-                .target()
-                .testScore(
-                    finished.test(), finished.heldOut(), judged.model().provenance().calibration()),
+            judged.testScore(),
             judged.testErrors(),
             seconds(
                 finished.phaseTimes(),
                 loadSeconds,
-                backtestSeconds,
+                choiceSeconds + backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
     return result
-        .withAssessment(MissingEncoderFinding.mark(known, attemptSpec))
+        .withAssessment(
+            MissingEncoderFinding.mark(candidate.completion().apply(known), attemptSpec))
         .withAnswers(answersId);
   }
 

@@ -1,13 +1,14 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkSource;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.kind.ModelKinds;
-import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeLearner;
 import io.trainyard.engine.train.folds.FoldLearner;
@@ -26,6 +27,8 @@ import io.trainyard.node.helper.JobHelper;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.SharedJobs;
 import io.trainyard.node.helper.TreeJobs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,15 +99,15 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
             .data()
             .load(
                 manifest,
-                chunks(manifest, embedding(run, manifest)),
+                chunks(manifest, provenance(run, manifest).embedding()),
                 (chunks, total) -> step.run());
+    return job(provenance(run, manifest), items, ChunkReadRetryPolicy.NO_RETRY);
+  }
+
+  TrainingJob job(ModelProvenance run, LoadedDataset items, ChunkReadRetryPolicy retry) {
     return TrainingJob.of(
-            layout(run, manifest),
-            run.spec().hyperparameters(),
-            items.training(),
-            items.validation(),
-            items.test())
-        .withGroups(resources.data().groups(manifest, ChunkReadRetryPolicy.NO_RETRY));
+            run.layout(), run.hyperparameters(), items.training(), items.validation(), items.test())
+        .withGroups(resources.data().groups(items.manifest(), retry));
   }
 
   private JobHelp encodingHelp(RunToHelp run) {
@@ -115,7 +118,9 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
           run.spec().hyperparameters().requireKnown();
           DatasetManifest manifest = resources.data().manifest(run.datasetId());
           return encoded(
-              manifest, embedding(run, manifest).orElseThrow(), ChunkReadRetryPolicy.NO_RETRY);
+              manifest,
+              provenance(run, manifest).embedding().orElseThrow(),
+              ChunkReadRetryPolicy.NO_RETRY);
         },
         System::nanoTime);
   }
@@ -123,7 +128,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   @Override
   public HelperDatasetInfo load(RunToHelp run, int window, BooleanSupplier stopped) {
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
-    Optional<Embedding> embedding = embedding(run, manifest);
+    ModelProvenance submitted = provenance(run, manifest);
     LoadProgressListener progress =
         (chunks, total) -> {
           announce();
@@ -131,28 +136,35 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
             throw new HelpStoppedException();
           }
         };
+    if (submitted.hyperparameters().fineTunes()) {
+      return forFineTuning(submitted, manifest, () -> progress.loaded(0, manifest.chunks()));
+    }
     SplitData training =
         resources
             .data()
-            .loadTraining(manifest, chunks(manifest, embedding), window, progress)
+            .loadTraining(manifest, chunks(manifest, submitted.embedding()), window, progress)
             .orElseThrow(
                 () ->
                     new IllegalStateException(
                         "the dataset does not fit into this worker's memory"));
-    return new HelperDatasetInfo(layout(run, manifest), training);
+    return new HelperDatasetInfo(submitted.layout(), training);
   }
 
-  private static NetworkLayout layout(RunToHelp run, DatasetManifest manifest) {
-    ItemShape input =
-        embedding(run, manifest)
-            .map(step -> ItemShape.of(step.size()))
-            .orElse(new ItemShape(manifest.itemShape()));
-    return NetworkLayout.of(
-        run.spec().model(),
-        input,
-        manifest.classes(),
-        manifest.preparation(),
-        run.spec().hyperparameters());
+  private HelperDatasetInfo forFineTuning(
+      ModelProvenance run, DatasetManifest manifest, Runnable step) {
+    try {
+      TuningData.checkDisk(run, manifest, resources, /* endsRun= */ false);
+      TuningData data =
+          TuningData.open(
+              run, resources, List.of(Split.TRAINING), chunks(manifest, Optional.empty()), step);
+      return new HelperDatasetInfo(
+          run.layout(),
+          data.positions(Split.TRAINING),
+          Network.behind(data.encoder()),
+          data::close);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Function<Split, ChunkSource> chunks(
@@ -163,9 +175,19 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     return split -> resources.data().chunks(manifest, split, ChunkReadRetryPolicy.NO_RETRY);
   }
 
-  private static Optional<Embedding> embedding(RunToHelp run, DatasetManifest manifest) {
-    return ModelKinds.of(manifest.preparation())
-        .embedding(
-            run.spec().model(), run.spec().hyperparameters(), new ItemShape(manifest.itemShape()));
+  private static ModelProvenance provenance(RunToHelp run, DatasetManifest manifest) {
+    return provenance(run.spec(), run.datasetId(), manifest);
+  }
+
+  /** Describes a run as it was submitted. */
+  static ModelProvenance provenance(RunSpec spec, String datasetId, DatasetManifest manifest) {
+    return ModelProvenance.untrained(
+        spec.model(),
+        datasetId,
+        manifest.synthetic(),
+        manifest.itemShape(),
+        manifest.labels(),
+        spec.hyperparameters(),
+        DataKinds.preparationOf(manifest));
   }
 }

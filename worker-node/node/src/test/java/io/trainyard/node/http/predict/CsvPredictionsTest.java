@@ -2,6 +2,11 @@ package io.trainyard.node.http.predict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
@@ -14,11 +19,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CsvPredictionsTest {
+  private static final OneClass TWO = new OneClass(List.of("a", "b"));
+
   @Test
   void writesNoFormulas() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    new CsvPredictions(out, false, 1).begin(List.of("=1+1", "-5"), 2);
+    new CsvPredictions(out, false, 1, false).begin(List.of("=1+1", "-5"), TWO);
 
     assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("'=1+1,-5,prediction");
   }
@@ -26,11 +33,11 @@ class CsvPredictionsTest {
   @Test
   void remarksFollowTheAnswer() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, true, 1);
+    CsvPredictions csv = new CsvPredictions(out, true, 1, false);
     List<ClassProbability> same = List.of(new ClassProbability(0, "=same", 0.75));
     List<UnfamiliarCell> far = List.of(new UnfamiliarCell("notes", "-9", "1", "2"));
 
-    csv.begin(List.of("notes"), 2);
+    csv.begin(List.of("notes"), TWO);
     csv.add(List.of("-9"), new ItemPrediction("1", same, null, null, null, true, far, null));
     csv.add(
         List.of("@anna"),
@@ -48,11 +55,11 @@ class CsvPredictionsTest {
   @Test
   void topAddsColumnsForAsManyClassesAsTheModelHas() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, false, 5);
+    CsvPredictions csv = new CsvPredictions(out, false, 5, false);
     List<ClassProbability> both =
         List.of(new ClassProbability(1, "b", 0.75), new ClassProbability(0, "a", 0.25));
 
-    csv.begin(List.of("x"), 2);
+    csv.begin(List.of("x"), TWO);
     csv.add(List.of("1"), new ItemPrediction("1", List.of(), null, "Refused."));
     csv.add(List.of("2"), new ItemPrediction("2", both, null, null));
 
@@ -64,9 +71,16 @@ class CsvPredictionsTest {
   @Test
   void aNumberHasThreeColumns() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, false, 1);
+    CsvPredictions csv = new CsvPredictions(out, false, 1, false);
 
-    csv.begin(List.of("low"), 0);
+    csv.begin(
+        List.of("low"),
+        new OneNumber(
+            "y",
+            new NumberLabel(
+                0,
+                new NumberLabel.Levels(-3, 3, 0, 1),
+                new NumberLabel.Targets(-3, 3, null, 0, 1))));
     csv.add(
         List.of("a"),
         new ItemPrediction(
@@ -80,11 +94,11 @@ class CsvPredictionsTest {
   @Test
   void eachTagHasAColumnBeforeTheAnswerWhichMayBeEmpty() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, false, 3);
+    CsvPredictions csv = new CsvPredictions(out, false, 3, false);
     List<ClassProbability> all =
         List.of(new ClassProbability(1, "big", 0.5), new ClassProbability(0, "red", 0.25));
 
-    csv.beginTags(List.of("x"), List.of("red", "big"));
+    csv.begin(List.of("x"), new TagSet(List.of("red", "big"), new TagLabel("tags", "|")));
     for (List<String> given : List.of(List.of("red", "big"), List.<String>of())) {
       PredictedTags tags = new PredictedTags(given, 0.125);
       csv.add(List.of("a"), new ItemPrediction("1", all, null, null, null, null, null, null, tags));
@@ -97,5 +111,26 @@ class CsvPredictionsTest {
             "a,0.25,0.5,red|big,0.125",
             "a,0.25,0.5,,0.125",
             "b,,,,");
+  }
+
+  @Test
+  void eachOfTwoClassesGetsAColumnThatSortsByRisk() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CsvPredictions csv = new CsvPredictions(out, true, 1, true);
+    csv.begin(List.of("x"), TWO);
+    csv.add(
+        List.of("1"),
+        new ItemPrediction("1", List.of(new ClassProbability(0, "a", 0.98)), null, null));
+    csv.add(
+        List.of("2"),
+        new ItemPrediction("2", List.of(new ClassProbability(1, "b", 0.25)), null, null));
+    csv.add(List.of("3"), new ItemPrediction("3", List.of(), null, "Refused."));
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly(
+            "x,prediction,probability,unfamiliar,notes,probability_a,probability_b",
+            "1,a,0.98,,,0.98,0.02",
+            "2,b,0.25,,,0.75,0.25",
+            "3,,,,Refused.,,");
   }
 }

@@ -3,6 +3,10 @@ package io.trainyard.node.master.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.master.ManualTimer;
 import io.trainyard.node.master.TestHeartbeat;
@@ -11,6 +15,8 @@ import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OlderWorkerTest {
@@ -47,8 +53,15 @@ class OlderWorkerTest {
                 Heartbeat.class);
     scenario.submitted("a");
 
-    assertThat(reasons.canRead(older, "released")).isTrue();
-    assertThat(reasons.canRead(older, "newer")).isFalse();
+    assertThat(reasons.canRead(older, scenario.run("a"), "released")).isTrue();
+    assertThat(reasons.canRead(older, scenario.run("a"), "newer")).isFalse();
+    Hyperparameters expected = new Hyperparameters(1, 8, 0.01, 1, Map.of("answer", "expected"));
+    scenario.then(
+        JournalEvent.Submitted.of(
+            "b", new RunSpec(ModelType.MLP, "released", expected, null, List.of()), "hash"));
+    assertThat(reasons.canRead(upgraded, scenario.run("b"), "released"))
+        .as("a newer setting")
+        .isFalse();
     assertThat(reasonWith(older)).startsWith("waits for an upgraded worker");
     assertThat(reasonWith(upgraded)).startsWith("waits for a free worker");
   }

@@ -137,8 +137,9 @@ class QueueAssignmentTest {
             scenario.registry(),
             workers,
             ready,
-            (worker, dataset) ->
-                !dataset.equals("newer") || worker.owner().workerId().equals("worker-2"),
+            attempt ->
+                !attempt.datasetId().equals("newer")
+                    || attempt.worker().owner().workerId().equals("worker-2"),
             pending)
         .stream()
         .map(o -> o.run().id() + " on " + o.worker().owner().workerId())

@@ -68,7 +68,8 @@ class RunServiceTest {
             new StoredModelOnnxWriter(
                 (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
-                file -> Path.of(file.name()))));
+                file -> Path.of(file.name())),
+            (run, threshold) -> null));
   }
 
   private void lostThrice(String run) {

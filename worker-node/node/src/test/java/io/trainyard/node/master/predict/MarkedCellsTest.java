@@ -16,8 +16,10 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableDatasetReader;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.node.master.StoredModelOnnxWriter;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.service.Predictor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,7 +52,7 @@ class MarkedCellsTest {
   private static final Pattern CELL =
       Pattern.compile("MARK|8800\\d\\d\\b(?<![\\d.]\\d{6})|\\d,7391|\\d,93 |\\d,37 %");
 
-  private static final Pattern PRICE = Pattern.compile("(?<![\\d.])73[0-7]\\d{4}\\b");
+  private static final Pattern PRICE = Pattern.compile("73(?<![\\d.]73)[0-7]\\d{4}\\b");
 
   /** The median, mean and centre, and the ends of two ranges. */
   private static final int PRICES_OF_THE_SCALE = 7;
@@ -111,7 +113,10 @@ class MarkedCellsTest {
         .inputs()
         .forEach(input -> row.put(input.name(), input.example()));
 
-    Prediction prediction = service.strict().predict("run", new Item.Row(row));
+    Prediction prediction =
+        service
+            .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED))
+            .predict("run", new Item.Row(row));
 
     assertThat(row).containsEntry("lift", "Ja").containsEntry("district", "south");
     assertThat(prediction.unfamiliar()).isFalse();

@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
 import io.trainyard.contract.journal.JournalEvent.ModelLabelled;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
@@ -204,7 +205,7 @@ class PredictionServiceTest {
     PredictionReceiver receiver =
         new PredictionReceiver() {
           @Override
-          public void begin(List<String> columns, int classes) {}
+          public void begin(List<String> columns, LabelType label) {}
 
           @Override
           public void add(List<String> cells, ItemPrediction prediction) {

@@ -66,6 +66,7 @@ public final class SmallModel {
             null,
             null,
             null,
+            null,
             null);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ModelFile.write(
@@ -113,6 +114,7 @@ public final class SmallModel {
         10,
         SoftwareVersions.current(),
         preparation,
+        null,
         null,
         null,
         null,

@@ -15,6 +15,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.model.ClassProbability;
@@ -26,6 +27,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.table.InventedExamples;
+import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.NoveltyDetector;
@@ -246,13 +248,19 @@ class TablePredictionTest {
     storeWithSafeguards();
     List<ItemPrediction> rows = new ArrayList<>();
 
-    classifyTable(predictionService.strict(), FAULTY_ROWS, rows);
+    classifyTable(
+        predictionService.reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED)),
+        FAULTY_ROWS,
+        rows);
 
     assertThat(rows)
         .extracting(row -> row.error() != null)
         .containsExactly(false, false, true, true);
     assertThatThrownBy(
-            () -> predictionService.strict().predict("run-a", new Item.Row(Map.of("age", 22))))
+            () ->
+                predictionService
+                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED))
+                    .predict("run-a", new Item.Row(Map.of("age", 22))))
         .hasMessageStartingWith("Refused in strict mode: There is no column sex");
   }
 
@@ -313,7 +321,7 @@ class TablePredictionTest {
     PredictionReceiver receiver =
         new PredictionReceiver() {
           @Override
-          public void begin(List<String> columns, int classes) {
+          public void begin(List<String> columns, LabelType label) {
             assertThat(columns).containsExactly("name", "age", "sex", "pet");
           }
 

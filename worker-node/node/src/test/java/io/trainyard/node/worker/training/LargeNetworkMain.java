@@ -62,6 +62,7 @@ public final class LargeNetworkMain implements TrainingListener {
           null,
           null,
           null,
+          null,
           null);
 
   private LargeNetworkMain(Path folder) {
@@ -122,9 +123,8 @@ public final class LargeNetworkMain implements TrainingListener {
                 new ValidationCurve(), file -> folder, DataChanges.NONE, TrainingAnswers.NONE))
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null),
-            submitted,
-            job,
-            (TrainingOutcome.Finished) outcome,
+            ModelSaver.Candidate.of(submitted, job, (TrainingOutcome.Finished) outcome),
+            0,
             0,
             new TrainingControl(() -> true));
     System.out.println("saved the model of epoch " + outcome.iteration());

@@ -198,6 +198,9 @@ routes:
         description: Number of classes to return for each item.
         schema: {type: integer, default: 3, minimum: 1, maximum: 1000}
       {{> item-parameters}}
+      - name: probabilities
+        description: Whether an answer in CSV of two classes has a last column `probability_CLASS` for each, to sort rows by risk.
+        schema: {type: boolean, default: false}
       - name: remarks
         description: Whether an answer in CSV ends with the columns `unfamiliar` and `notes`.
         schema: {type: boolean, default: false}

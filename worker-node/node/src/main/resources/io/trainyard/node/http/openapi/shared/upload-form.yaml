@@ -161,7 +161,7 @@ multipart/form-data:
       split:
         type: string
         description: >-
-          `random` draws each item alone, also equal ones. `time` tests on the latest rows of a
+          `random` draws each item alone, also equal ones and near copies. `time` tests on the latest rows of a
           table.
       seed:
         type: string

@@ -1,0 +1,42 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedTags;
+import java.util.List;
+
+/**
+ * The last columns of saved answers of two classes: the probability of each. Unlike that of the
+ * answer, they sort rows by risk.
+ */
+public final class ClassColumns {
+  private ClassColumns() {}
+
+  /** None for other labels. */
+  public static List<String> names(LabelType label) {
+    return label instanceof OneClass && label.names().size() == 2
+        ? label.names().stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
+        : List.of();
+  }
+
+  /** The same by a prediction of classes that was asked for at least three. */
+  public static List<String> names(List<ClassProbability> ranked) {
+    return names(new OneClass(PredictedTags.inOrder(ranked).map(ClassProbability::label).toList()));
+  }
+
+  /** Takes one or both classes of a prediction, or none for an item without an answer. */
+  public static List<String> cells(List<ClassProbability> ranked) {
+    if (ranked.isEmpty()) {
+      return List.of("", "");
+    }
+    ClassProbability first = ranked.get(0);
+    ClassProbability other = new ClassProbability(1 - first.index(), "", 1 - first.probability());
+    return PredictedTags.inOrder(List.of(first, other)).map(ClassProbability::shortText).toList();
+  }
+
+  /** A header that has the columns of remarks, without these. */
+  public static List<String> before(List<String> header) {
+    return header.get(header.size() - 1).startsWith(PredictedTags.COLUMN_PREFIX)
+        ? header.subList(0, header.size() - 2)
+        : header;
+  }
+}

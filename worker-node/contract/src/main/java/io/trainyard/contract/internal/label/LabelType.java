@@ -1,0 +1,79 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.model.ModelInputs;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a dataset or model predicts, and how its labels and answers are written. Immutable. */
+public sealed interface LabelType permits OneClass, OneNumber, TagSet {
+  /** Data without a preparation has classes. The only name of a number is that of its column. */
+  static LabelType of(@Nullable Preparation preparation, List<String> names) {
+    return of(NumberLabel.of(preparation), TagLabel.of(preparation), names);
+  }
+
+  static LabelType of(DatasetManifest dataset) {
+    return of(dataset.preparation(), dataset.labels());
+  }
+
+  static LabelType of(DatasetView dataset) {
+    return of(dataset.numberLabel(), dataset.tagLabel(), dataset.labels());
+  }
+
+  static LabelType of(UploadPreview upload) {
+    return of(
+        upload.numberLabel(),
+        upload.tagLabel(),
+        upload.balance().stream().map(ClassCount::name).toList());
+  }
+
+  static LabelType of(ModelInputs model) {
+    return of(model.anyPreparation(), model.labels());
+  }
+
+  private static LabelType of(
+      @Nullable NumberLabel number, @Nullable TagLabel tags, List<String> names) {
+    if (number != null) {
+      return new OneNumber(String.join("", names), number);
+    }
+    return tags == null ? new OneClass(names) : new TagSet(names, tags);
+  }
+
+  LabelKind kind();
+
+  /** The classes or tags; none for a number. */
+  List<String> names();
+
+  /** "10", "10 tags" or "number", below the heading CLASSES. */
+  String brief();
+
+  /** A label as users see it, from its values in a chunk. */
+  String text(double[] label);
+
+  /**
+   * An answer as users see it beside its label. Both are the indices of a class or of tags, or a
+   * number.
+   */
+  default String answerText(List<Double> answer, List<Double> label) {
+    return answer.stream()
+        .map(index -> names().get(index.intValue()))
+        .collect(Collectors.joining(TagLabel.JOINER));
+  }
+
+  /** The columns of an answer in CSV that has up to so many classes. */
+  List<String> answerColumns(int top);
+
+  /** Why a setting must keep its default with this label; empty if it is free. */
+  Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting);
+}

@@ -1,0 +1,43 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Each item has exactly one of these classes. */
+public record OneClass(List<String> names) implements LabelType {
+  @Override
+  public LabelKind kind() {
+    return LabelKind.CLASSES;
+  }
+
+  @Override
+  public String brief() {
+    return Integer.toString(names.size());
+  }
+
+  @Override
+  public String text(double[] label) {
+    return names.get((int) label[0]);
+  }
+
+  @Override
+  public List<String> answerColumns(int top) {
+    return IntStream.rangeClosed(1, Math.max(1, Math.min(top, names.size())))
+        .mapToObj(rank -> rank == 1 ? "" : Integer.toString(rank))
+        .flatMap(rank -> Stream.of("prediction" + rank, "probability" + rank))
+        .toList();
+  }
+
+  @Override
+  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
+    return setting == HyperparameterCatalog.ANSWER
+        ? Optional.of(ReasonCode.SETTING_NEEDS_NUMBER)
+        : Optional.empty();
+  }
+}

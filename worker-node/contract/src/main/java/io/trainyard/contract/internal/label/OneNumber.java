@@ -1,0 +1,51 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import java.util.List;
+import java.util.Optional;
+
+/** Each item has a number from this column. */
+public record OneNumber(String column, NumberLabel scale) implements LabelType {
+  @Override
+  public LabelKind kind() {
+    return LabelKind.NUMBER;
+  }
+
+  @Override
+  public List<String> names() {
+    return List.of();
+  }
+
+  @Override
+  public String brief() {
+    return kind().word();
+  }
+
+  @Override
+  public String text(double[] label) {
+    return scale.textOf(label[0]);
+  }
+
+  @Override
+  public String answerText(List<Double> answer, List<Double> label) {
+    return Words.answer(answer.get(0), label.get(0));
+  }
+
+  @Override
+  public List<String> answerColumns(int top) {
+    return PredictedNumber.COLUMNS;
+  }
+
+  @Override
+  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
+    return setting == HyperparameterCatalog.CLASS_WEIGHTS
+        ? Optional.of(ReasonCode.SETTING_NEEDS_CLASSES)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,44 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import java.util.List;
+import java.util.Optional;
+
+/** Each item has any of these tags, also none. */
+public record TagSet(List<String> names, TagLabel source) implements LabelType {
+  @Override
+  public LabelKind kind() {
+    return LabelKind.TAGS;
+  }
+
+  @Override
+  public String brief() {
+    return names.size() + " tags";
+  }
+
+  @Override
+  public String text(double[] label) {
+    return TagLabel.textOf(names, label);
+  }
+
+  @Override
+  public List<String> answerColumns(int top) {
+    return PredictedTags.columns(names.stream());
+  }
+
+  @Override
+  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
+    return List.of(
+                HyperparameterCatalog.CLASS_WEIGHTS,
+                HyperparameterCatalog.TREES,
+                HyperparameterCatalog.ANSWER)
+            .contains(setting)
+        ? Optional.of(ReasonCode.SETTING_NOT_WITH_TAGS)
+        : Optional.empty();
+  }
+}

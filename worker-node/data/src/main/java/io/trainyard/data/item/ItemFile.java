@@ -1,0 +1,93 @@
+package io.trainyard.data.item;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dataset in a temporary file. Its items have positions, counted through the splits. Not
+ * thread-safe.
+ */
+public final class ItemFile implements AutoCloseable {
+  private final RandomAccessFile file;
+  private final Map<Split, Integer> starts = new EnumMap<>(Split.class);
+  private final Map<Split, Integer> sizes = new EnumMap<>(Split.class);
+  private int end;
+  private @Nullable ChunkFile chunks;
+
+  public ItemFile(RandomAccessFile file) {
+    this.file = file;
+  }
+
+  /** Copies the next split. The step follows each chunk, and may throw to stop. */
+  public void add(Split split, ChunkSource source, Runnable step) throws IOException {
+    starts.put(split, end);
+    for (int i = 0; i < source.chunks(); i++) {
+      Chunk chunk = source.load(i);
+      if (chunks == null) {
+        chunks = new ChunkFile(file, chunk);
+      }
+      chunks.write(end, chunk);
+      end += chunk.items();
+      source.recycle(chunk);
+      step.run();
+    }
+    sizes.put(split, end - start(split));
+  }
+
+  public int start(Split split) {
+    return starts.getOrDefault(split, end);
+  }
+
+  public int items(Split split) {
+    return sizes.getOrDefault(split, 0);
+  }
+
+  public ItemContent content(int position) {
+    return read(position).content(0);
+  }
+
+  /**
+   * The first items of a split, with their labels and other numbers.
+   *
+   * @param numbers gives those for a position
+   */
+  public SplitData view(Split split, int items, int batchSize, IntFunction<float[]> numbers) {
+    int start = start(split);
+    return new View(
+        items,
+        batchSize,
+        (batch, index) -> batch.add(numbers.apply(start + index), read(start + index), 0));
+  }
+
+  private record View(long items, int batchSize, ObjIntConsumer<Batch> adder) implements SplitData {
+    @Override
+    public ItemStream shuffled(long seed, int epoch) {
+      return InMemoryItemStream.shuffledByPlace((int) items, adder, seed, epoch, batchSize);
+    }
+
+    @Override
+    public ItemStream inOrder() {
+      return InMemoryItemStream.inOrder((int) items, adder);
+    }
+  }
+
+  private Chunk read(int position) {
+    try {
+      return Objects.requireNonNull(chunks).read(position);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

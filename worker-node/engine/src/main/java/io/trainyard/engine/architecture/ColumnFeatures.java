@@ -1,0 +1,112 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.targets.Target;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Fits features of the form {@code tanh(weight * x + bias)} to the columns of a table. The first
+ * feature of a column is its value, scaled by median and interquartile range and clipped smoothly.
+ * The others are soft steps between its quantiles, from which a network builds thresholds as trees
+ * do. Features that a column has no use for are 0.
+ */
+final class ColumnFeatures {
+  /** The first feature levels off at so many interquartile ranges from the median. */
+  static final double CLIP = 3;
+
+  /** The share of the values at each end that steps ignore. */
+  private static final double TAIL = 0.02;
+
+  /** A step does nine tenths of its rise between its two quantiles. */
+  private static final double SHARPNESS = 3;
+
+  /** So the network starts as a smooth function, and uses steps where they help. */
+  private static final float SCALE_OF_STEP = 0.05f;
+
+  /** A smaller spread counts as none; its reciprocal times a far value could overflow. */
+  private static final double LEAST_SPREAD = 1e-12;
+
+  private final int ofColumn;
+  private final int features;
+  private final float[] parameters;
+
+  private ColumnFeatures(int columns, int ofColumn) {
+    this.ofColumn = ofColumn;
+    this.features = columns * ofColumn;
+    this.parameters = new float[5 * features];
+  }
+
+  /**
+   * The parameters of three layers with a weight and a bias for each feature: the features, the
+   * {@link ColumnRelevance}, and the scales, whose biases are left out.
+   */
+  static float[] parameters(Batch sample, Target target, int columns, int ofColumn) {
+    ColumnFeatures fitted = new ColumnFeatures(columns, ofColumn);
+    List<byte[]> bins = new ArrayList<>();
+    float[] values = new float[sample.items()];
+    for (int column = 0; column < columns; column++) {
+      for (int item = 0; item < values.length; item++) {
+        values[item] = sample.features()[item * columns + column];
+      }
+      float[] sorted = values.clone();
+      Arrays.sort(sorted);
+      fitted.fit(column * ofColumn, sorted);
+      bins.add(ColumnRelevance.bins(values, sorted));
+    }
+    fitted.weigh(ColumnRelevance.weights(sample, target, bins));
+    return fitted.parameters;
+  }
+
+  private void weigh(double[] columns) {
+    for (int feature = 0; feature < features; feature++) {
+      parameters[2 * features + feature] = (float) columns[feature / ofColumn];
+    }
+  }
+
+  private void fit(int first, float[] sorted) {
+    float lowest = sorted[0];
+    float highest = sorted[sorted.length - 1];
+    double range = (double) highest - lowest;
+    double median = quantile(sorted, 0.5);
+    if (hasOnly(sorted, lowest, highest)) {
+      // A column that is constant in the sample may vary in other rows.
+      set(first, median, CLIP * (range < LEAST_SPREAD ? 1 : range), 1);
+      return;
+    }
+    double quartiles = quantile(sorted, 0.75) - quantile(sorted, 0.25);
+    set(first, median, CLIP * (quartiles < LEAST_SPREAD ? range / 2 : quartiles), 1);
+    addSteps(first, sorted);
+  }
+
+  private void addSteps(int first, float[] sorted) {
+    double from = quantile(sorted, TAIL);
+    for (int step = 1; step < ofColumn; step++) {
+      double to = quantile(sorted, TAIL + (1 - 2 * TAIL) * step / (ofColumn - 1));
+      set(first + step, (from + to) / 2, (to - from) / SHARPNESS, SCALE_OF_STEP);
+      from = to;
+    }
+  }
+
+  private void set(int feature, double centre, double spread, float scale) {
+    if (spread >= LEAST_SPREAD) {
+      parameters[feature] = (float) (1 / spread);
+      parameters[features + feature] = (float) (-centre / spread);
+      parameters[4 * features + feature] = scale;
+    }
+  }
+
+  private static boolean hasOnly(float[] values, float one, float other) {
+    for (float value : values) {
+      if (value != one && value != other) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static double quantile(float[] sorted, double share) {
+    return sorted[(int) (share * sorted.length)];
+  }
+}

@@ -1,0 +1,75 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import java.nio.DoubleBuffer;
+import java.util.Random;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/**
+ * Draws the filters with which the first convolution over recordings starts. Plain random filters
+ * show little but the level of a smooth recording. So most of these have the mean 0, and each is
+ * scaled until its outputs for the training items have the mean 0 and the deviation 1.
+ */
+record FirstFilters(ItemShape item, int kernel, Random random) {
+  private static final int PATCHES = 1000;
+
+  /** One filter in so many keeps its mean, and so sees the level. */
+  private static final int WITH_LEVEL = 4;
+
+  private static final double LEAST_DEVIATION = 1e-3;
+
+  /** The biases, then the weights by place in the kernel, channel and filter. */
+  float[] parameters(Batch sample, int filters) {
+    int[] starts =
+        IntStream.generate(
+                () ->
+                    random.nextInt(sample.items()) * item.size()
+                        + random.nextInt(item.length(1) - kernel + 1))
+            .limit(PATCHES)
+            .toArray();
+    int size = item.length(0) * kernel;
+    float[] parameters = new float[filters * (1 + size)];
+    for (int filter = 0; filter < filters; filter++) {
+      double[] weights = draw(filter % WITH_LEVEL == 0);
+      double[] outputs =
+          IntStream.of(starts)
+              .mapToDouble(start -> output(weights, sample.features(), start))
+              .toArray();
+      double mean = mean(outputs);
+      double variance =
+          mean(DoubleStream.of(outputs).map(one -> (one - mean) * (one - mean)).toArray());
+      double scale = 1 / (Math.sqrt(variance) + LEAST_DEVIATION);
+      parameters[filter] = (float) (-mean * scale);
+      for (int i = 0; i < size; i++) {
+        parameters[filters * (1 + i % kernel * item.length(0) + i / kernel) + filter] =
+            (float) (weights[i] * scale);
+      }
+    }
+    return parameters;
+  }
+
+  private double[] draw(boolean withLevel) {
+    double spread = 1 / Math.sqrt((double) item.length(0) * kernel);
+    DoubleBuffer weights = DoubleBuffer.allocate(item.length(0) * kernel);
+    while (weights.hasRemaining()) {
+      double[] ofChannel = DoubleStream.generate(random::nextGaussian).limit(kernel).toArray();
+      double level = withLevel ? 0 : mean(ofChannel);
+      DoubleStream.of(ofChannel).forEach(weight -> weights.put((weight - level) * spread));
+    }
+    return weights.array();
+  }
+
+  private double output(double[] weights, float[] items, int start) {
+    double sum = 0;
+    for (int i = 0; i < weights.length; i++) {
+      sum += weights[i] * items[start + i / kernel * item.length(1) + i % kernel];
+    }
+    return sum;
+  }
+
+  private static double mean(double[] numbers) {
+    return DoubleStream.of(numbers).reduce(0, Double::sum) / numbers.length;
+  }
+}

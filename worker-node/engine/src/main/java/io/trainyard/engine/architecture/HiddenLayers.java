@@ -1,0 +1,75 @@
+package io.trainyard.engine.architecture;
+
+import java.util.List;
+import java.util.function.DoubleFunction;
+import org.deeplearning4j.nn.conf.InputPreProcessor;
+import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
+import org.deeplearning4j.nn.conf.layers.BaseLayer;
+import org.deeplearning4j.nn.conf.layers.DenseLayer;
+import org.deeplearning4j.nn.conf.layers.Layer;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.learning.config.IUpdater;
+import org.nd4j.linalg.learning.regularization.Regularization;
+
+/** Adds layers to a network, with the chosen dropout and weight decay. */
+public final class HiddenLayers {
+  private final NeuralNetConfiguration.ListBuilder layers;
+  private final double dropout;
+  private final List<Regularization> regularization;
+  private final DoubleFunction<IUpdater> updaters;
+  private boolean afterUnits;
+
+  /**
+   * @param updaters gives the optimizer for a multiple of the learning rate
+   */
+  public HiddenLayers(
+      NeuralNetConfiguration.ListBuilder layers,
+      double dropout,
+      List<Regularization> regularization,
+      DoubleFunction<IUpdater> updaters) {
+    this.layers = layers;
+    this.dropout = dropout;
+    this.regularization = regularization;
+    this.updaters = updaters;
+  }
+
+  public void add(Layer layer) {
+    layers.layer(layer);
+  }
+
+  /** Adds a layer whose input DL4J has to reshape first. */
+  void add(InputPreProcessor reshaping, Layer layer) {
+    layers.inputPreProcessor(layers.getLayerwise().size(), reshaping).layer(layer);
+  }
+
+  /** Lets the weights and the biases of a layer learn at multiples of the learning rate. */
+  <B extends BaseLayer.Builder<B>> B atRates(B layer, double ofWeights, double ofBiases) {
+    return layer.updater(updaters.apply(ofWeights)).biasUpdater(updaters.apply(ofBiases));
+  }
+
+  /** Adds the weight decay. DL4J would add AdamW's twice if the whole network had it. */
+  <B extends BaseLayer.Builder<B>> B decaying(B layer) {
+    layer.regularization(regularization);
+    return layer;
+  }
+
+  /**
+   * Adds the weight decay, and switches off units of the layer with units before this one. DL4J
+   * drops inputs of a layer, and takes the share that it keeps.
+   */
+  <B extends BaseLayer.Builder<B>> B withUnits(B layer) {
+    boolean drops = afterUnits && dropout > 0;
+    afterUnits = true;
+    return drops ? decaying(layer).dropOut(1 - dropout) : decaying(layer);
+  }
+
+  void addDense(List<Integer> units, WeightInit firstWeights) {
+    for (int i = 0; i < units.size(); i++) {
+      add(
+          withUnits(new DenseLayer.Builder())
+              .nOut(units.get(i))
+              .weightInit(i == 0 ? firstWeights : WeightInit.RELU)
+              .build());
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.item.ItemShape;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The shape in which a network takes an item, and the order of its numbers. */
+public enum InputFormat {
+  /** [numbers], in the order of the item. */
+  FLAT,
+  /** [channels, rows, columns] of a picture. */
+  CHANNELS_FIRST,
+  /** [numbers in a row, rows]: the network reads the item row by row. */
+  ROWS_AS_STEPS,
+  /** [channels, steps] of a recording, in the order of the item. */
+  CHANNELS_BY_STEPS;
+
+  /** Why an item cannot have this format; empty if it can. */
+  Optional<ShapeObstacle> obstacle(ItemShape item) {
+    return switch (this) {
+      case FLAT, CHANNELS_BY_STEPS -> Optional.empty();
+      case CHANNELS_FIRST ->
+          item.rank() == 2 || item.rank() == 3
+              ? Optional.empty()
+              : Optional.of(
+                  ShapeObstacle.of(
+                      "it needs images: rows x columns, or rows x columns x channels.",
+                      ReasonCode.MODEL_NEEDS_PICTURES));
+      case ROWS_AS_STEPS ->
+          item.rank() >= 2 && item.length(0) >= 2
+              ? Optional.empty()
+              : Optional.of(
+                  ShapeObstacle.of(
+                      "it reads items row by row and needs at least two rows.",
+                      ReasonCode.MODEL_NEEDS_ROWS));
+    };
+  }
+
+  public List<Integer> shape(ItemShape item) {
+    return switch (this) {
+      case FLAT -> List.of(item.size());
+      case CHANNELS_BY_STEPS -> item.dimensions();
+      case CHANNELS_FIRST ->
+          List.of(item.rank() == 3 ? item.length(2) : 1, item.length(0), item.length(1));
+      case ROWS_AS_STEPS -> List.of(item.size() / item.length(0), item.length(0));
+    };
+  }
+
+  /** For each input of the network, the index of the item's number that it takes. */
+  public int[] order(ItemShape item) {
+    int columns = this == FLAT || this == CHANNELS_BY_STEPS ? 1 : shape(item).get(0);
+    int rows = item.size() / columns;
+    return IntStream.range(0, item.size()).map(i -> (i % rows) * columns + i / rows).toArray();
+  }
+}

@@ -1,0 +1,93 @@
+package io.trainyard.engine.architecture;
+
+import static io.trainyard.contract.run.HyperparameterCatalog.FILTERS;
+import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TabularRecipe;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.targets.Target;
+import java.util.Optional;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.nd4j.linalg.learning.config.Adam;
+
+/** The layers between input and output. Each model type has a record, with the layers' sizes. */
+public interface NetworkArchitecture {
+  static NetworkArchitecture of(ModelType model, Hyperparameters chosen) {
+    return switch (model) {
+      case MLP ->
+          TabularRecipe.isUsedBy(chosen)
+              ? new TabularArchitecture(chosen.get(UNITS, model))
+              : new MlpArchitecture(chosen.get(UNITS, model));
+      case CNN -> new CnnArchitecture(chosen.get(FILTERS, model), chosen.get(UNITS, model));
+      case LSTM -> new LstmArchitecture(chosen.get(UNITS, model));
+    };
+  }
+
+  /**
+   * The same for recordings, of which an MLP receives the embedding; empty if it cannot learn them.
+   */
+  static Optional<NetworkArchitecture> forRecordings(ModelType model, Hyperparameters chosen) {
+    return switch (model) {
+      case MLP ->
+          Optional.of(
+              TabularRecipe.isUsedBy(chosen)
+                  ? of(model, chosen)
+                  : new RecordingHeadArchitecture(chosen.get(UNITS, model)));
+      case LSTM -> Optional.of(new RecordingLstmArchitecture(chosen.get(UNITS, model)));
+      case CNN -> Optional.empty();
+    };
+  }
+
+  InputFormat inputFormat();
+
+  /** Why the network cannot take items of this shape; empty if it can. */
+  default Optional<ShapeObstacle> obstacle(ItemShape item) {
+    return inputFormat().obstacle(item);
+  }
+
+  /** The number of trainable parameters, with those of the output layer. */
+  long parameters(ItemShape item, int outputs);
+
+  /** How often the forward pass of one item multiplies by a parameter, roughly. */
+  default long parameterUses(ItemShape item, int outputs) {
+    return parameters(item, outputs);
+  }
+
+  void addTo(HiddenLayers layers, ItemShape item);
+
+  /** Completes the target's layer, which follows the others. */
+  default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
+    return layers.withUnits(ofTarget);
+  }
+
+  /** Whether it starts with layers that are fitted to the training items before the first step. */
+  default boolean hasFittedLayers() {
+    return false;
+  }
+
+  /** The parameters of these layers, for a sample of the training items. */
+  default float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+    return new float[0];
+  }
+
+  /** The share of an item's label that is spread evenly over all classes while it is learned. */
+  default float labelSmoothing() {
+    return 0;
+  }
+
+  /** The share of its mean square that Adam keeps in each step. */
+  default double adamBeta2() {
+    return Adam.DEFAULT_ADAM_BETA2_VAR_DECAY;
+  }
+
+  /**
+   * For how many iterations several workers learn before they average their parameters. Balances
+   * the time that this takes against accuracy; see docs/decisions/0011-helpers.md.
+   */
+  default int iterationsPerRound() {
+    return 20;
+  }
+}

@@ -1,0 +1,88 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.targets.Target;
+import java.util.List;
+import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
+import org.deeplearning4j.nn.conf.layers.DenseLayer;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+
+/**
+ * The MLP behind the random convolutions of recordings: a fixed layer that standardises each
+ * feature and clips it smoothly, and dense layers. Stored models depend on these layers.
+ */
+record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitecture {
+  /** A feature levels off at so many deviations from its mean. */
+  private static final double CLIP = 3;
+
+  /** A feature that varies less shows only rounding, and is left out. */
+  private static final double LEAST_DEVIATION = 1e-4;
+
+  /** Few items change few directions of the first weights; in all others, they stay as noise. */
+  private static final double FIRST_WEIGHTS = 0.15;
+
+  @Override
+  public InputFormat inputFormat() {
+    return InputFormat.FLAT;
+  }
+
+  @Override
+  public long parameters(ItemShape item, int outputs) {
+    return 2L * item.size() + MlpArchitecture.parameters(item.size(), units, outputs);
+  }
+
+  @Override
+  public void addTo(HiddenLayers layers, ItemShape item) {
+    layers.add(
+        layers.atRates(TabularArchitecture.scales(item.size(), Activation.TANH), 0, 0).build());
+    layers.add(
+        layers
+            .withUnits(new DenseLayer.Builder())
+            .nOut(units.get(0))
+            .weightInit(new NormalDistribution(0, FIRST_WEIGHTS / Math.sqrt(item.size())))
+            .build());
+    layers.addDense(units.subList(1, units.size()), WeightInit.RELU);
+  }
+
+  /**
+   * With far more features than items, any labels can be separated. Answers that have to reach
+   * finite targets let every item count, as in a ridge regression.
+   */
+  @Override
+  public float labelSmoothing() {
+    return 0.2f;
+  }
+
+  @Override
+  public int iterationsPerRound() {
+    return 50;
+  }
+
+  @Override
+  public boolean hasFittedLayers() {
+    return true;
+  }
+
+  @Override
+  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+    int size = item.size();
+    float[] parameters = new float[2 * size];
+    for (int feature = 0; feature < size; feature++) {
+      double sum = 0;
+      double squares = 0;
+      for (int i = 0; i < sample.items(); i++) {
+        double value = sample.features()[i * size + feature];
+        sum += value;
+        squares += value * value;
+      }
+      double mean = sum / sample.items();
+      double deviation = Math.sqrt(Math.max(0, squares / sample.items() - mean * mean));
+      double weight = deviation < LEAST_DEVIATION ? 0 : 1 / (CLIP * deviation);
+      parameters[feature] = (float) weight;
+      parameters[size + feature] = (float) (-mean * weight);
+    }
+    return parameters;
+  }
+}

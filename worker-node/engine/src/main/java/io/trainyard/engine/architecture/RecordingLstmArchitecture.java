@@ -1,0 +1,106 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.targets.Target;
+import java.util.List;
+import java.util.Random;
+import org.deeplearning4j.nn.conf.ConvolutionMode;
+import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
+import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
+import org.deeplearning4j.nn.conf.layers.PoolingType;
+
+/**
+ * The LSTM for recordings: two strided convolutions shorten them to a few dozen steps, and the
+ * recurrent layers' units are pooled over time. Stored models depend on the sizes of these layers.
+ */
+record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitecture {
+  private static final int FIRST_FILTERS = 32;
+  private static final int SECOND_FILTERS = 64;
+  private static final int SHORTEST_KERNEL = 9;
+
+  /** The recurrent layers see about so many steps, unless the recordings are shorter. */
+  private static final double STEPS = 32;
+
+  /** A convolution without padding, for an input of this size. */
+  private record Convolution(int channels, int steps, int filters, int stride) {
+    /** Neighbouring outputs share half of their input. */
+    int kernel() {
+      return Math.min(steps / 3, Math.max(SHORTEST_KERNEL, 2 * stride + 1));
+    }
+
+    int outputSteps() {
+      return (steps - kernel()) / stride + 1;
+    }
+
+    long parameters() {
+      return ((long) channels * kernel() + 1) * filters;
+    }
+  }
+
+  @Override
+  public InputFormat inputFormat() {
+    return InputFormat.CHANNELS_BY_STEPS;
+  }
+
+  @Override
+  public long parameters(ItemShape item, int outputs) {
+    return convolutions(item).stream().mapToLong(Convolution::parameters).sum()
+        + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs);
+  }
+
+  @Override
+  public long parameterUses(ItemShape item, int outputs) {
+    List<Convolution> both = convolutions(item);
+    return both.stream().mapToLong(one -> one.parameters() * one.outputSteps()).sum()
+        + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs) * both.get(1).outputSteps();
+  }
+
+  @Override
+  public void addTo(HiddenLayers layers, ItemShape item) {
+    for (Convolution one : convolutions(item)) {
+      layers.add(
+          layers
+              .decaying(new Convolution1DLayer.Builder(one.kernel(), one.stride()))
+              .convolutionMode(ConvolutionMode.Truncate)
+              .nOut(one.filters())
+              .build());
+    }
+    units.forEach(size -> layers.add(LstmArchitecture.layer(layers, size)));
+    layers.add(new GlobalPoolingLayer.Builder(PoolingType.MAX).build());
+  }
+
+  @Override
+  public float labelSmoothing() {
+    return 0.1f;
+  }
+
+  @Override
+  public boolean hasFittedLayers() {
+    return true;
+  }
+
+  @Override
+  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+    return new FirstFilters(item, convolutions(item).get(0).kernel(), new Random(seed))
+        .parameters(sample, FIRST_FILTERS);
+  }
+
+  private static List<Convolution> convolutions(ItemShape item) {
+    double shortening = item.length(1) / STEPS;
+    Convolution first =
+        new Convolution(
+            item.length(0), item.length(1), FIRST_FILTERS, stride(Math.sqrt(shortening)));
+    return List.of(
+        first,
+        new Convolution(
+            FIRST_FILTERS,
+            first.outputSteps(),
+            SECOND_FILTERS,
+            stride(shortening / first.stride())));
+  }
+
+  private static int stride(double wanted) {
+    return (int) Math.max(1, Math.round(wanted));
+  }
+}

@@ -1,0 +1,131 @@
+package io.trainyard.engine.architecture;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.targets.Target;
+import io.trainyard.simd.SimdNetworkBuilder;
+import io.trainyard.simd.SmoothActivation;
+import java.util.List;
+import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
+import org.deeplearning4j.nn.conf.layers.BaseLayer;
+import org.deeplearning4j.nn.conf.layers.DenseLayer;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.conf.layers.Upsampling2D;
+import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
+import org.deeplearning4j.nn.conf.preprocessor.FeedForwardToCnnPreProcessor;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+
+/**
+ * The MLP for tables, after RealMLP (Holzmüller et al., 2024;
+ * docs/decisions/0023-tabular-recipe.md): fixed {@link ColumnFeatures} with fixed weights for their
+ * relevance, a scale for each of them that learns fast, and dense layers whose rates suit their
+ * number of inputs. Stored models depend on the sizes and activations of these layers.
+ */
+public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
+  private static final int MOST_FEATURES_OF_COLUMN = 8;
+
+  /** Wider tables get fewer features for each column, and at least one. */
+  private static final int MOST_FEATURES = 512;
+
+  /** A dense layer with so many inputs learns at the run's rate. */
+  private static final double USUAL_INPUTS = 256;
+
+  /**
+   * Faster scales drop all columns but the few that happen to separate the rows of a small table.
+   */
+  private static final double SCALE_RATE = 8;
+
+  private static final double BIAS_RATE = 1.6;
+
+  @Override
+  public long parameters(ItemShape item, int outputs) {
+    long features = (long) item.size() * featuresOfColumn(item);
+    return 6 * features + MlpArchitecture.parameters(features, units, outputs);
+  }
+
+  @Override
+  public void addTo(HiddenLayers layers, ItemShape item) {
+    addFeatures(layers, item);
+    // A column's features count as one input, whose size is that before the clipping.
+    double inputs = item.size() / (ColumnFeatures.CLIP * ColumnFeatures.CLIP);
+    for (int size : units) {
+      layers.add(
+          dense(layers, new DenseLayer.Builder(), inputs)
+              .nOut(size)
+              .weightInit(new NormalDistribution(0, 1 / Math.sqrt(inputs)))
+              .activation(Activation.SELU)
+              .build());
+      inputs = size;
+    }
+  }
+
+  private static void addFeatures(HiddenLayers layers, ItemShape item) {
+    int copies = featuresOfColumn(item);
+    if (copies > 1) {
+      // DL4J can repeat only pixels, so each column is a channel with one pixel.
+      layers.add(
+          new FeedForwardToCnnPreProcessor(1, 1, item.size()),
+          new Upsampling2D.Builder().size(new int[] {1, copies}).build());
+    }
+    int features = item.size() * copies;
+    layers.add(layers.atRates(scales(features, Activation.TANH), 0, 0).build());
+    layers.add(layers.atRates(scales(features, Activation.IDENTITY), 0, 0).build());
+    layers.add(
+        layers
+            .atRates(layers.decaying(scales(features, Activation.IDENTITY)), SCALE_RATE, BIAS_RATE)
+            .build());
+  }
+
+  @Override
+  public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
+    if (featuresOfColumn(item) > 1) {
+      layers.addCopies(featuresOfColumn(item));
+    }
+    layers.addScales(false);
+    layers.addActivation(SmoothActivation.TANH);
+    layers.addScales(false);
+    layers.addScales(false);
+    for (int size : units) {
+      layers.addDense(size, false);
+      layers.addActivation(SmoothActivation.SELU);
+    }
+  }
+
+  @Override
+  public OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
+    return dense(layers, ofTarget, units.get(units.size() - 1)).weightInit(WeightInit.ZERO);
+  }
+
+  @Override
+  public double adamBeta2() {
+    return 0.95;
+  }
+
+  @Override
+  public boolean hasFittedLayers() {
+    return true;
+  }
+
+  @Override
+  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+    return ColumnFeatures.parameters(sample, target, item.size(), featuresOfColumn(item));
+  }
+
+  private static int featuresOfColumn(ItemShape item) {
+    return Math.max(1, Math.min(MOST_FEATURES_OF_COLUMN, MOST_FEATURES / item.size()));
+  }
+
+  static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {
+    return new ElementWiseMultiplicationLayer.Builder()
+        .nIn(features)
+        .nOut(features)
+        .weightInit(WeightInit.ONES)
+        .activation(function);
+  }
+
+  private static <B extends BaseLayer.Builder<B>> B dense(
+      HiddenLayers layers, B layer, double inputs) {
+    return layers.atRates(layers.withUnits(layer), Math.sqrt(USUAL_INPUTS / inputs), BIAS_RATE);
+  }
+}

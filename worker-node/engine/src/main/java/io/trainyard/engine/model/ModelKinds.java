@@ -1,0 +1,59 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.engine.forecast.ForecastKind;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.picture.PictureKind;
+import io.trainyard.engine.recording.RecordingKind;
+import io.trainyard.engine.sound.SoundKind;
+import io.trainyard.engine.table.TableKind;
+import org.jspecify.annotations.Nullable;
+
+/** The engine's one list of the kinds of data. */
+public final class ModelKinds implements Preparation.Cases<ModelKind> {
+  private ModelKinds() {}
+
+  /** The kind of a model. Without a preparation, it takes pictures or plain items. */
+  public static ModelKind of(@Nullable Preparation preparation) {
+    return preparation == null ? new PictureKind(null) : preparation.match(new ModelKinds());
+  }
+
+  /** The kind of a dataset, which is also known for an old table without a preparation. */
+  public static ModelKind ofDataset(DatasetManifest manifest) {
+    return manifest.preparation() == null
+            && DatasetManifest.TABULAR_CLASSIFICATION.equals(manifest.kind())
+        ? TableKind.WITHOUT_KNOWN_COLUMNS
+        : of(manifest.preparation());
+  }
+
+  @Override
+  public ModelKind table(TablePreparation table) {
+    return new TableKind(table);
+  }
+
+  @Override
+  public ModelKind picture(PicturePreparation picture) {
+    return new PictureKind(picture);
+  }
+
+  @Override
+  public ModelKind series(SeriesPreparation series) {
+    return new RecordingKind(series);
+  }
+
+  @Override
+  public ModelKind forecast(ForecastPreparation forecast) {
+    return new ForecastKind(forecast);
+  }
+
+  @Override
+  public ModelKind sound(SoundPreparation sound) {
+    return new SoundKind(sound);
+  }
+}

@@ -1,5 +1,0 @@
-/** What distinguishes the networks of the model types, one class for each. */
-@NullMarked
-package io.trainyard.engine.model.architecture;
-
-import org.jspecify.annotations.NullMarked;

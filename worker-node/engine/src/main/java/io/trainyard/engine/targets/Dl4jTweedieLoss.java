@@ -1,0 +1,40 @@
+package io.trainyard.engine.targets;
+
+import java.util.function.DoubleBinaryOperator;
+import org.nd4j.linalg.activations.IActivation;
+import org.nd4j.linalg.api.ndarray.INDArray;
+import org.nd4j.linalg.factory.Nd4j;
+import org.nd4j.linalg.lossfunctions.impl.LossL2;
+
+/**
+ * The loss for training with DL4J's own layers. It must not get into a file, which plain DL4J could
+ * not load.
+ */
+public final class Dl4jTweedieLoss extends LossL2 {
+  private final TweedieDeviance deviance;
+
+  public Dl4jTweedieLoss(TweedieDeviance deviance) {
+    this.deviance = deviance;
+  }
+
+  @Override
+  protected INDArray scoreArray(
+      INDArray labels, INDArray sums, IActivation identity, INDArray mask) {
+    return each(sums, labels, deviance::loss);
+  }
+
+  @Override
+  public INDArray computeGradient(
+      INDArray labels, INDArray sums, IActivation identity, INDArray mask) {
+    return each(sums, labels, deviance::gradient);
+  }
+
+  private static INDArray each(INDArray sums, INDArray labels, DoubleBinaryOperator function) {
+    float[] values = new float[sums.rows()];
+    for (int item = 0; item < values.length; item++) {
+      values[item] =
+          (float) function.applyAsDouble(sums.getDouble(item, 0), labels.getDouble(item, 0));
+    }
+    return Nd4j.createFromArray(values).reshape(values.length, 1);
+  }
+}

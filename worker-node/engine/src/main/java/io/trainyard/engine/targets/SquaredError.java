@@ -1,0 +1,41 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.dataset.NumberLabel;
+
+/** Learns the mean of the targets. If these are logarithms, that gives a typical value. */
+record SquaredError(NumberLabel.Targets targets) implements NumberLoss {
+  @Override
+  public double encode(double value) {
+    return targets.targetOf(value);
+  }
+
+  @Override
+  public double loss(double answer, double encoded) {
+    return (answer - encoded) * (answer - encoded);
+  }
+
+  @Override
+  public double gradient(double answer, double encoded) {
+    return 2 * (answer - encoded);
+  }
+
+  @Override
+  public double guessingLoss() {
+    return 1;
+  }
+
+  @Override
+  public double residual(double answer, double value) {
+    return Math.abs(answer - targets.answerFor(value));
+  }
+
+  @Override
+  public RangeEnd rangeEnd(double margin) {
+    return new RangeEnd(margin, 1);
+  }
+
+  @Override
+  public double distance(double predicted, double value) {
+    return residual(targets.answerFor(predicted), value);
+  }
+}

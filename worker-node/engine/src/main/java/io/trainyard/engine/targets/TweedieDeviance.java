@@ -1,0 +1,97 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import java.util.List;
+
+/**
+ * Learns the expected value of an amount: the Tweedie deviance of power 1.5 with a log link. An
+ * answer is the logarithm of that value in units. Stored models depend on how {@link #of} derives
+ * the scale.
+ *
+ * @param unit about the mean of the label
+ */
+public record TweedieDeviance(double unit, NumberLabel.Targets targets) implements NumberLoss {
+  /** Answers beyond it only occur in a diverging training, and would overflow. */
+  static final double LARGEST_ANSWER = 30;
+
+  /**
+   * New rows can exceed the highest usual value; an import warns of values beyond this many times
+   * it.
+   */
+  private static final double HEADROOM = 3;
+
+  static TweedieDeviance of(NumberLabel label) {
+    // Datasets do not store their mean. This is exact where most are zero, and close for log-normal
+    // values.
+    double unit = StrictMath.hypot(label.median(), label.levels().spread());
+    NumberLabel.Targets usual = label.targets();
+    double lowest = usual.lowest() > 0 ? usual.lowest() : Math.min(unit, usual.highest()) / 100;
+    return new TweedieDeviance(
+        unit, new NumberLabel.Targets(lowest, usual.highest(), 0.0, StrictMath.log(unit), 1));
+  }
+
+  /**
+   * For other labels, the squared error learns expected values well. Stored models depend on this
+   * rule, too.
+   */
+  static boolean suits(NumberLabel label) {
+    return label.targets().lowest() >= 0
+        && (label.targets().logOffset() != null || label.levels().spread() >= label.median());
+  }
+
+  @Override
+  public double encode(double value) {
+    return Math.max(0, Math.min(HEADROOM * targets.highest(), value)) / unit;
+  }
+
+  @Override
+  public double loss(double answer, double encoded) {
+    double root = root(answer);
+    double off = Math.sqrt(encoded) - root;
+    return 4 * off * off / root;
+  }
+
+  @Override
+  public double gradient(double answer, double encoded) {
+    double root = root(answer);
+    return 2 * (root - encoded / root);
+  }
+
+  /** The square root of the expected value in units. */
+  public static double root(double answer) {
+    return StrictMath.exp(Math.max(-LARGEST_ANSWER, Math.min(LARGEST_ANSWER, answer)) / 2);
+  }
+
+  /** Guessing loses up to 8, and a batch with one of very few amounts twice that. */
+  @Override
+  public double guessingLoss() {
+    return 16;
+  }
+
+  /** Relative, so that all zeros have the same residual, and a range has room for all or none. */
+  @Override
+  public double residual(double answer, double value) {
+    return Math.abs(value / targets.valueOf(answer) - 1);
+  }
+
+  @Override
+  public RangeEnd rangeEnd(double margin) {
+    return new RangeEnd(0, Math.max(0, 1 + margin));
+  }
+
+  @Override
+  public double distance(double predicted, double value) {
+    return Math.sqrt(loss(targets.answerFor(predicted), Math.max(0, value) / unit));
+  }
+
+  /**
+   * The shift with which these answers add up to their labels. Early stopping and means of
+   * logarithms both lower the sum. One item of the usual size on each side keeps it finite.
+   */
+  double balancingShift(List<HeldOutAnswer> heldOut) {
+    double actual = heldOut.stream().mapToDouble(item -> encode(item.label()[0])).sum();
+    double predicted =
+        heldOut.stream().mapToDouble(item -> encode(targets.valueOf(item.answer()[0]))).sum();
+    return StrictMath.log((actual + 1) / (predicted + 1));
+  }
+}

@@ -1,0 +1,28 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.engine.train.TrainingJob;
+
+/**
+ * How finely the batches of a training can be shared among workers.
+ *
+ * @param fewestItems of a share; the gradient of fewer is mostly noise
+ * @param itemsPerWorker a batch needs so many, or small steps take longer than they save
+ * @param roundIterations those of a round with equal shares, and the fewest that are worth any
+ *     round
+ * @param trialIterations measure a new helper
+ */
+public record ShareLimits(
+    int fewestItems, int itemsPerWorker, int roundIterations, int trialIterations) {
+  /** One item takes as long as a whole batch of other networks. */
+  private static final ShareLimits FINE_TUNING = new ShareLimits(2, 3, 8, 2);
+
+  public static ShareLimits of(TrainingJob job, int shares) {
+    return job.hyperparameters().fineTunes() && shares > 1
+        ? FINE_TUNING
+        : usual(RoundLength.of(job.layout(), job.hyperparameters().batchSize(), shares));
+  }
+
+  static ShareLimits usual(int roundIterations) {
+    return new ShareLimits(8, 12, roundIterations, 12);
+  }
+}

@@ -1,0 +1,53 @@
+package io.trainyard.engine.tuning;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The items of a batch that one thread computes together. The division depends only on the items,
+ * so the bits do not depend on the threads.
+ *
+ * @param items their places in the batch
+ * @param trunk the row of each
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record MicroBatch(int[] items, float[][] trunk) {
+  /** With fewer, a product mostly waits for its weights to come from memory. */
+  private static final int FEWEST_TOKENS = 80;
+
+  /**
+   * Divides consecutive items, from this place on, into parts with about equally many tokens. Those
+   * of a part have similar lengths, which saves padding.
+   */
+  static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> counter) {
+    int[] tokens = Stream.of(rows).mapToInt(counter).toArray();
+    int all = IntStream.of(tokens).sum();
+    // A power of two keeps the usual numbers of threads busy to the end.
+    long count = Integer.highestOneBit(Math.max(1, all / FEWEST_TOKENS));
+    Map<Long, IntStream.Builder> parts = new TreeMap<>();
+    int before = 0;
+    for (int row :
+        IntStream.range(0, rows.length)
+            .boxed()
+            .sorted(Comparator.comparing(at -> -tokens[at]))
+            .toList()) {
+      parts
+          .computeIfAbsent((before + tokens[row] / 2) * count / all, part -> IntStream.builder())
+          .add(row);
+      before += tokens[row];
+    }
+    return parts.values().stream()
+        .map(part -> part.build().toArray())
+        .map(
+            own ->
+                new MicroBatch(
+                    IntStream.of(own).map(row -> first + row).toArray(),
+                    IntStream.of(own).mapToObj(row -> rows[row]).toArray(float[][]::new)))
+        .toList();
+  }
+}

@@ -1,0 +1,196 @@
+package io.trainyard.engine.tuning;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.data.item.ChunkSize;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.TemporaryFiles;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.graph.Parameter;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * An encoder and a head that learn the items of a file, which callers name by position. The trunk
+ * sees each item once. For one thread, which spreads the work over the free ones.
+ */
+public final class TunableEncoder implements AutoCloseable {
+  /** Bounds the heap for the rows of the trunk, and the time for which a stop waits. */
+  public static final int ITEMS_AT_ONCE = 32;
+
+  /** Of the gradients that wait to be added: 32 MB. */
+  private static final int MOST_NUMBERS = 8_000_000;
+
+  private final SplitEncoder encoder;
+  private final List<Parameter> parameters;
+  private final IntFunction<ItemContent> items;
+  private final RowCache ofTrunk;
+  private final RowCache features;
+  private final Embedder trunk;
+  private final TuningSession session;
+
+  /** Loads the encoder. Takes the units of each of the head's layers, the last one included. */
+  public TunableEncoder(
+      SplitEncoder encoder,
+      List<Integer> units,
+      WeightsSource weights,
+      IntFunction<ItemContent> items,
+      TemporaryFiles files)
+      throws IOException {
+    this.encoder = encoder;
+    this.parameters = TuningGraph.parameters(encoder, units);
+    this.items = items;
+    this.ofTrunk = new RowCache(files.create(0), encoder.trunkSize());
+    this.features = new RowCache(files.create(0), encoder.whole().size());
+    try {
+      this.trunk = encoder.openTrunk(weights);
+    } catch (IOException | RuntimeException e) {
+      try (ofTrunk;
+          features) {
+        throw e;
+      }
+    }
+    try {
+      this.session = new TuningSession(encoder, units, weights);
+    } catch (IOException | RuntimeException e) {
+      closeTrunk();
+      throw e;
+    }
+  }
+
+  /** What its files and that of the items take at most. */
+  public static long diskBytes(SplitEncoder encoder, DatasetManifest dataset) {
+    return dataset.items() * Float.BYTES * (encoder.trunkSize() + encoder.whole().size())
+        + (long) dataset.chunks() * ChunkSize.MAX_BYTES;
+  }
+
+  /** Those of the head in DL4J's order, and then the adapters. */
+  public List<Parameter> parameters() {
+    return parameters;
+  }
+
+  /**
+   * The parameters of a head that has learned behind the frozen encoder, followed by new adapters.
+   */
+  public FloatArray initialParameters(float[] head, long seed) {
+    float[] kept = head.clone();
+    Parameter first = parameters.get(0);
+    IntStream.range(0, first.size())
+        .filter(at -> encoder.ignores(at % first.columns()))
+        .forEach(at -> kept[at] = 0);
+    return FloatArray.joined(
+        List.of(FloatArray.of(kept), Adapters.initial(encoder.encoder(), seed).values()));
+  }
+
+  public void setParameters(float[] values) {
+    if (session.setParameters(values)) {
+      features.clear();
+    }
+  }
+
+  /** The sums of the head's last layer for each item. */
+  public float[][] outputs(int[] positions) {
+    float[][] outputs = new float[positions.length][];
+    compute(
+        positions,
+        part -> session.answer(part.trunk()),
+        (part, answers) -> {
+          for (int i = 0; i < part.items().length; i++) {
+            outputs[part.items()[i]] = answers.outputs()[i];
+            features.put(positions[part.items()[i]], answers.features()[i]);
+          }
+        });
+    return outputs;
+  }
+
+  /**
+   * The gradient of the parameters, summed over the items.
+   *
+   * @param loss turns the outputs of the item at a place of the batch into their gradient; on any
+   *     thread
+   */
+  public float[] gradient(int[] positions, ObjIntConsumer<float[]> loss) {
+    float[] sum = new float[Parameter.sizeOf(parameters)];
+    compute(
+        positions,
+        part ->
+            session.gradient(
+                part.trunk(),
+                outputs ->
+                    IntStream.range(0, outputs.length)
+                        .forEach(i -> loss.accept(outputs[i], part.items()[i]))),
+        (part, term) -> {
+          for (int i = 0; i < sum.length; i++) {
+            sum[i] += term[i];
+          }
+        });
+    return sum;
+  }
+
+  /**
+   * Computes the {@link #features} of these items, unless they were answered with these parameters.
+   */
+  public void prepareFeatures(int[] positions) {
+    outputs(features.missing(positions));
+  }
+
+  /** What the head receives for an item. */
+  public float[] features(int position) {
+    return features.get(position);
+  }
+
+  /** The receiver gets the results in a fixed order, on the calling thread. */
+  private <T> void compute(
+      int[] positions, Function<MicroBatch, T> pass, BiConsumer<MicroBatch, T> receiver) {
+    int atOnce = Integer.highestOneBit(Math.max(1, MOST_NUMBERS / Parameter.sizeOf(parameters)));
+    for (int first = 0; first < positions.length; first += ITEMS_AT_ONCE) {
+      int[] some =
+          Arrays.copyOfRange(positions, first, Math.min(positions.length, first + ITEMS_AT_ONCE));
+      List<MicroBatch> parts = MicroBatch.of(trunkRows(some), first, encoder::tokens);
+      for (int from = 0; from < parts.size(); from += atOnce) {
+        List<MicroBatch> wave = parts.subList(from, Math.min(parts.size(), from + atOnce));
+        AtomicReferenceArray<T> results = new AtomicReferenceArray<>(wave.size());
+        ComputeThreads.shared().forEach(wave.size(), i -> results.set(i, pass.apply(wave.get(i))));
+        IntStream.range(0, wave.size()).forEach(i -> receiver.accept(wave.get(i), results.get(i)));
+      }
+    }
+  }
+
+  private float[][] trunkRows(int[] positions) {
+    int[] missing = ofTrunk.missing(positions);
+    int atOnce = Math.min(ITEMS_AT_ONCE, Integer.highestOneBit(trunk.mostAtOnce()));
+    for (int first = 0; first < missing.length; first += atOnce) {
+      float[][] rows =
+          trunk.embed(IntStream.of(missing).skip(first).limit(atOnce).mapToObj(items).toList());
+      for (int i = 0; i < rows.length; i++) {
+        ofTrunk.put(missing[first + i], rows[i]);
+      }
+    }
+    return IntStream.of(positions).mapToObj(ofTrunk::get).toArray(float[][]::new);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (session) {
+      closeTrunk();
+    }
+  }
+
+  private void closeTrunk() throws IOException {
+    try (ofTrunk;
+        features) {
+      trunk.close();
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.trainyard.engine.tuning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.run.FineTuningRecipe;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.TemporaryFolder;
+import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.checkpoint.CheckpointFile;
+import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.PublishedWeights;
+import io.trainyard.engine.encoder.SampleItems;
+import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.PredictingModel;
+import io.trainyard.engine.model.TestModels;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingSnapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fine-tunes the published MiniLM for a few steps. */
+@Tag("long")
+class TunedTrainingIT {
+  private static final Hyperparameters SETTINGS =
+      FineTuningRecipe.inPlaceOf(
+              new Hyperparameters(1, 8, 0.01, 1, Map.of("encoder", "minilm", "units", List.of(8))))
+          .withEpochs(2);
+  private static final ModelProvenance RUN =
+      ModelProvenance.untrained(
+          ModelType.MLP,
+          "data",
+          false,
+          List.of(1),
+          List.of("a", "b"),
+          SETTINGS,
+          SampleItems.table(1));
+  private final WeightsSource weights = new PublishedWeights();
+  @TempDir Path folder;
+
+  @Test
+  void aResumedTrainingOnOtherThreadsHasTheSameBitsAndItsFilesTheSameAnswers() throws IOException {
+    try (TunableEncoder encoder =
+        new TunableEncoder(
+            SplitEncoder.of(RUN.embedding().orElseThrow()).orElseThrow(),
+            List.of(8, 2),
+            weights,
+            TunedTrainingIT::item,
+            new TemporaryFolder(folder, 0))) {
+      TrainingJob job =
+          TrainingJob.of(RUN.layout(), SETTINGS, positions(16), positions(2), positions(2))
+              .withNetworks(Network.behind(encoder));
+      FloatArray start =
+          encoder.initialParameters(Network.initialise(RUN.layout(), SETTINGS).parameters(), 1);
+      List<byte[]> checkpoints = new ArrayList<>();
+      TrainingOutcome.Finished whole =
+          train(
+              job.continuingFrom(new NetworkState(start, FloatArray.zeros(0), 0, 0)),
+              1,
+              checkpoints);
+      byte[] first = checkpoints.get(0);
+      TrainingSnapshot saved =
+          CheckpointFile.read(new ByteArrayInputStream(first), first.length).state();
+      TrainingOutcome.Finished resumed = train(job.resumingFrom(saved, List.of()), 3, checkpoints);
+
+      FloatArray learned = whole.network().copyParameters();
+      assertThat(resumed.network().copyParameters()).isEqualTo(learned).isNotEqualTo(start);
+      Path file = folder.resolve("model.zip");
+      TestModels.write(TrainedModel.ofParameters(RUN, learned), file);
+      assertThat(ModelFile.check(file)).isEqualTo(RUN);
+      assertThat(ModelFile.readState(file, 0).parameters()).isEqualTo(learned);
+      byte[] last = checkpoints.get(checkpoints.size() - 1);
+      assertAnswers(ModelFile.readToServe(file), whole.heldOut().get(0));
+      assertAnswers(
+          CheckpointFile.readForPrediction(new ByteArrayInputStream(last), last.length),
+          whole.heldOut().get(0));
+    }
+  }
+
+  private void assertAnswers(PredictingModel model, HeldOutAnswer expected) throws IOException {
+    try (Embedder embedder = RUN.embedding().orElseThrow().open(weights.with(model.adapters()))) {
+      assertThat(
+              model
+                  .predictNumbers(List.of(embedder.embed(List.of(item((int) expected.index())))))[
+                  0])
+          .containsExactly(expected.answer(), within(1e-5f));
+    }
+  }
+
+  private static TrainingOutcome.Finished train(
+      TrainingJob job, int threads, List<byte[]> checkpoints) throws IOException {
+    TrainingListener saver =
+        new TrainingListener() {
+          @Override
+          public void checkpointPossible(RunningTraining training, boolean epochEnded) {
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            try {
+              CheckpointFile.write(
+                  TrainingCheckpoint.of("run", 1, RUN, training.copyState()), file);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+            checkpoints.add(file.toByteArray());
+          }
+        };
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try {
+      return (TrainingOutcome.Finished)
+          new Trainer(System::nanoTime).train(job, saver, () -> false, List::of);
+    } finally {
+      before.install().close();
+    }
+  }
+
+  private static ItemContent item(int position) {
+    return SampleItems.row((position % 2 == 0 ? "good " : "bad ").repeat(34 + position));
+  }
+
+  private static SplitData positions(int items) {
+    ByteBuffer bytes = ByteBuffer.allocate(6 * items);
+    IntStream.range(0, items).forEach(item -> bytes.putChar((char) (item % 2)).putFloat(item));
+    return new InMemorySplitData(
+        List.of(
+            new ChunkCodec(
+                    ItemShape.of(1),
+                    NumberFormat.FLOAT,
+                    TextSlots.NONE,
+                    new LabelCodec.ClassIndex(2))
+                .unpack(bytes.array())));
+  }
+}

@@ -1,0 +1,44 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.score.Sums;
+
+/** Chooses expected values for amounts whose typical values would add up to far too little. */
+record AnswerChoice(TrainingData data) {
+  /**
+   * Deviations of a label's logarithms. Below, sums lack a third at most, and mostly a few percent.
+   */
+  private static final double SKEWED = 0.9;
+
+  /** Values over so many orders of magnitude are compared by their ratios, and not added up. */
+  private static final double VAST = 2;
+
+  Recommendation addTo(Recommendation chosen, GivenSettings given) {
+    boolean open =
+        data.kind().wholeTables().isEmpty()
+            && !given.values().containsKey(HyperparameterCatalog.ANSWER.key());
+    return open
+            && LabelType.of(data.manifest()) instanceof OneNumber number
+            && isAmount(number.scale())
+        ? FoldChoice.with(
+            chosen,
+            HyperparameterCatalog.ANSWER,
+            Sums.EXPECTED,
+            CodedReason.of(ReasonCode.ANSWERS_EXPECTED_VALUES))
+        : chosen;
+  }
+
+  private static boolean isAmount(NumberLabel label) {
+    NumberLabel.Targets targets = label.targets();
+    boolean skewed = targets.logOffset() != null && targets.deviation() >= SKEWED;
+    return targets.lowest() == 0
+        ? skewed || label.levels().spread() >= label.median()
+        : skewed && targets.deviation() < VAST;
+  }
+}

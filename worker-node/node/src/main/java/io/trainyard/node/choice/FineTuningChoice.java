@@ -1,0 +1,120 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.FineTuningRecipe;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.engine.assessment.PairedAnswers;
+import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.tuning.TunableEncoder;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the encoder and the defaults of a run that fine-tunes, and checks its settings. */
+record FineTuningChoice(TrainingData data, ClusterResources cluster) {
+  /** The positions of more would take too much of a worker's heap. */
+  private static final int MOST_ITEMS = 1_000_000;
+
+  private static final List<HyperparameterDefinition<?>> EXCLUDED =
+      List.of(
+          HyperparameterCatalog.FOLDS, HyperparameterCatalog.RECIPE, HyperparameterCatalog.DROPOUT);
+
+  static Stream<Encoder> encoders() {
+    return Stream.of(Encoder.values()).filter(Encoder::isTunable);
+  }
+
+  RunSpec complete(TaskRequest request, GivenSettings given) {
+    Encoder encoder =
+        given
+            .encoder()
+            .or(this::best)
+            .filter(Encoder::isTunable)
+            .filter(found -> !given.wantsNoEncoder())
+            .orElseThrow(FineTuningChoice::withoutEncoder);
+    DatasetCompatibility.checkEncoder(encoder, data::fits);
+    Recommendation chosen =
+        new AnswerChoice(data)
+            .addTo(
+                new Recommendation(
+                    ModelType.MLP,
+                    FineTuningRecipe.inPlaceOf(data.defaults(encoder)),
+                    ModelChoice.of(List.of(new ModelChooser(data, cluster).encodingTime(encoder)))),
+                given);
+    RunSpec spec = request.toSpec(ModelType.MLP, chosen.hyperparameters());
+    return spec.withChoice(chosen.because(cost(spec.hyperparameters())).choice());
+  }
+
+  /** The usual encoder, or else one that takes such items. */
+  private Optional<Encoder> best() {
+    return Stream.concat(
+            data.kind().advice(data.view(), data.manifest(), cluster::workers).encoders().stream(),
+            encoders())
+        .filter(Encoder::isTunable)
+        .filter(data::fits)
+        .findFirst();
+  }
+
+  private CodedReason cost(Hyperparameters settings) {
+    SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
+    long minutes = Math.round(new TrainingTime(data, cluster).ofFineTuning(settings) / 60.0);
+    return CodedReason.of(
+        ReasonCode.FINE_TUNING_MINUTES,
+        Math.max(1, minutes),
+        TunableEncoder.diskBytes(encoder, data.manifest()) / 1_000_000,
+        encoder.encoder().key());
+  }
+
+  /** Throws INVALID_HYPERPARAMETER if the run is to fine-tune, and cannot. */
+  static void check(RunSpec spec, TrainingData data) {
+    if (!spec.hyperparameters().fineTunes()) {
+      return;
+    }
+    if (data.splitEncoder(spec.hyperparameters()).isEmpty()) {
+      throw withoutEncoder();
+    }
+    if (data.view().items() > MOST_ITEMS) {
+      throw refusal("Fine-tuning takes at most a million items.");
+    }
+    if (!canCompare(data)) {
+      throw refusal(
+          "Fine-tuning needs %s validation and test items to show a gain. Add items, or train without it."
+              .formatted(PairedAnswers.FEWEST_ITEMS));
+    }
+    for (HyperparameterDefinition<?> setting : EXCLUDED) {
+      if (DatasetCompatibility.isChosen(spec, setting)) {
+        throw DatasetCompatibility.unsuitable(
+            ReasonCode.SETTING_NOT_WITH_FINE_TUNING, setting.key());
+      }
+    }
+  }
+
+  static boolean canCompare(TrainingData data) {
+    return data.view().items() - data.view().trainingItems() >= PairedAnswers.FEWEST_ITEMS;
+  }
+
+  static TrainyardException refusal(String why) {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_HYPERPARAMETER, HyperparameterCatalog.FINE_TUNE.key(), why);
+  }
+
+  static TrainyardException withoutEncoder() {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_HYPERPARAMETER,
+        HyperparameterCatalog.FINE_TUNE.key(),
+        CodedReason.of(
+            ReasonCode.FINE_TUNING_NEEDS_ENCODER,
+            encoders().map(Encoder::key).collect(Collectors.joining(", "))));
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.simd.optimizer;
+
+import java.util.List;
+
+/**
+ * How one batch changes the parameters, in the formulas of DL4J.
+ *
+ * @param iteration the number of steps before this one
+ * @param l2 the share of each weight that is added to its gradient
+ * @param decay the share of each weight that is subtracted from it, multiplied by the rate
+ * @param groups all parameters, in their order
+ */
+public record OptimizerStep(
+    Rule rule, double learningRate, long iteration, double l2, double decay, List<Group> groups) {
+
+  /**
+   * Consecutive parameters with the same rate. Each group has a state of its own, behind that of
+   * the group before it. The weights of a layer are in one group, and so are its biases.
+   *
+   * @param end the index after its last parameter
+   * @param rateFactor multiplies the learning rate
+   */
+  public record Group(int first, int end, double rateFactor) {}
+
+  /** What the optimizer remembers of earlier gradients. */
+  public sealed interface Rule {}
+
+  /**
+   * Its state is the means of a group's parameters, and then their mean squares.
+   *
+   * @param parts into how many parts the batch is divided, of which this network learns one. The
+   *     gradient of a part has that many times the variance. Adam divides by the mean square, so
+   *     its steps would shrink; it estimates the square for the whole batch instead
+   */
+  public record Adam(double beta1, double beta2, double epsilon, double parts) implements Rule {}
+
+  /** Its state is the velocity of each parameter. */
+  public record Nesterov(double momentum) implements Rule {}
+}

@@ -1,0 +1,5 @@
+/** The formulas of the optimizers. */
+@NullMarked
+package io.trainyard.simd.optimizer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class WeightOrderTest {
+  private static final int INPUTS = 150;
+  private static final int WEIGHTS = INPUTS * 128;
+  private static final int COUNT = WEIGHTS + 128 + 129 * 3;
+  private static final List<OptimizerStep.Group> GROUPS =
+      List.of(new OptimizerStep.Group(0, WEIGHTS, 1), new OptimizerStep.Group(WEIGHTS, COUNT, 2));
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** Numbers outside the heap never change their order. */
+  @ParameterizedTest
+  @MethodSource("io.trainyard.simd.ParameterUpdateTest#rules")
+  void reorderedWeightsLearnAndPredictTheSameBits(OptimizerStep.Rule rule) {
+    float[] start = numbers(COUNT, 1);
+    Learner reordered = new Learner(FloatBuffer::allocate, start);
+    Learner plain =
+        new Learner(count -> ByteBuffer.allocateDirect(4 * count).asFloatBuffer(), start);
+    int[] items = {7, 128, 20, 20, 9, 130, 1};
+    double[] densities = {0.1, 0.1, 0.4, 1, 0.05, 0.1, 0.1};
+    List<Boolean> differed = new ArrayList<>();
+
+    for (int i = 0; i < items.length; i++) {
+      float[] batch = numbers(items[i] * INPUTS, densities[i]);
+      OptimizerStep step = new OptimizerStep(rule, 0.001, i, 0.01, 0.1, GROUPS);
+      assertThat(reordered.learnAndPredict(batch, step))
+          .isEqualTo(plain.learnAndPredict(batch, step));
+      differed.add(reordered.values.mismatch(plain.values) >= 0);
+    }
+    float[] dense = numbers(INPUTS, 1);
+    assertThat(reordered.network.predict(dense, 1)).isEqualTo(plain.network.predict(dense, 1));
+    reordered.network.predict(new float[INPUTS], 1);
+    reordered.network.restoreOrder();
+
+    assertThat(differed).containsExactly(true, true, true, false, true, false, true);
+    assertThat(reordered.values.mismatch(plain.values)).isEqualTo(-1);
+    assertThat(reordered.memory.state().mismatch(plain.memory.state())).isEqualTo(-1);
+  }
+
+  private float[] numbers(int count, double density) {
+    float[] numbers = new float[count];
+    for (int i = 0; i < count; i++) {
+      numbers[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
+    }
+    return numbers;
+  }
+
+  private static final class Learner {
+    final FloatBuffer values;
+    final LearningMemory memory;
+    final SimdNetwork network;
+
+    Learner(IntFunction<FloatBuffer> allocate, float[] start) {
+      values = allocate.apply(COUNT).put(0, start);
+      memory = new LearningMemory(allocate.apply(2 * COUNT), allocate.apply(COUNT));
+      SimdNetworkBuilder builder = new SimdNetworkBuilder(values, List.of(INPUTS));
+      builder.addDense(128, true);
+      builder.addDense(3, false);
+      network = builder.build(new SimdNetworkTest.Backwards(3));
+    }
+
+    float[] learnAndPredict(float[] batch, OptimizerStep step) {
+      int items = batch.length / INPUTS;
+      network.learn(batch, items, 0, (item, output) -> output[item % 3] -= 1, step, memory);
+      return network.predict(batch, items);
+    }
+  }
+}
