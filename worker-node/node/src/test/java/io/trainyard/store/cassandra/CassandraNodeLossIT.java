@@ -44,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class CassandraNodeLossIT {
 
+  private static final String UPGRADED_OPTION = "min_sstable_size";
+
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private CassandraTestPair pair;
   private CassandraSession session;
@@ -94,17 +96,20 @@ class CassandraNodeLossIT {
 
     // The master that starts below has to upgrade the table without the second node.
     BlobPartsOptions.set(session, BlobPartsOptions.CASSANDRA_DEFAULT);
+    // A node pushes a change only to those that it deems alive, which it may not after a freeze.
+    awaitCompactionOnBothNodes(/* upgraded= */ false);
 
     pair.killSecond();
     try {
       assertThatReadsAndWritesWork(before, 10);
       assertThatANewNodeStarts();
+      assertThat(BlobPartsOptions.compaction(session)).containsKey(UPGRADED_OPTION);
     } finally {
       pair.returnSecond();
     }
 
     assertThatReplicasAreRestored(10);
-    assertThatBothNodesHaveTheUpgradedCompaction();
+    awaitCompactionOnBothNodes(/* upgraded= */ true);
   }
 
   @Test
@@ -190,16 +195,16 @@ class CassandraNodeLossIT {
     }
   }
 
-  private void assertThatBothNodesHaveTheUpgradedCompaction() {
+  private void awaitCompactionOnBothNodes(boolean upgraded) {
     await()
+        .ignoreExceptionsInstanceOf(TrainyardException.class)
         .untilAsserted(
             () ->
                 assertThat(session.driver().getMetadata().getNodes().values())
-                    .hasSize(2)
-                    .allSatisfy(
+                    .map(
                         node ->
-                            assertThat(BlobPartsOptions.compaction(session, node))
-                                .containsKey("min_sstable_size")));
+                            BlobPartsOptions.compaction(session, node).containsKey(UPGRADED_OPTION))
+                    .containsExactly(upgraded, upgraded));
   }
 
   /** A new process finds the marks, too. */
