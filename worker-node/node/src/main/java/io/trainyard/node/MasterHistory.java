@@ -45,6 +45,7 @@ record MasterHistory(
 
   /** The reader starts only afterwards, so that nothing is missing before the end. */
   private MetricSource metricSource(Run run, String selection, Consumer<Consumer<Metric>> reader) {
+    complete.awaitLastRecords(run);
     return new MetricSource(
         run.id(),
         Partition.ofKey(Topics.METRICS, run.id()).number(),
@@ -78,6 +79,7 @@ record MasterHistory(
 
   @Override
   public LogHistory logs(Run run, int limit) {
+    complete.awaitLastRecords(run);
     return table.logs(run.id(), limit);
   }
 

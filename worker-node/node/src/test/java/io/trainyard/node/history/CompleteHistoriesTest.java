@@ -9,6 +9,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CompleteHistoriesTest {
@@ -64,6 +67,33 @@ class CompleteHistoriesTest {
 
     assertThat(isComplete("a")).isTrue();
     assertThat(isComplete("b")).isFalse();
+  }
+
+  @Test
+  void onlyTheFirstReaderOfARunThatHasJustEndedWaitsForTheStorage() {
+    AtomicInteger waits = new AtomicInteger();
+    CompletableFuture<Void> stored =
+        new CompletableFuture<>() {
+          @Override
+          public Void get(long timeout, TimeUnit unit) throws TimeoutException {
+            waits.incrementAndGet();
+            throw new TimeoutException();
+          }
+        };
+    CompleteHistories histories =
+        new CompleteHistories(scenario::registry, () -> stored, () -> false, () -> now);
+    scenario.submitted("open");
+    end("a");
+    histories.awaitLastRecords(scenario.run("a"));
+    now = scenario.run("a").since();
+    histories.awaitLastRecords(scenario.run("open"));
+    assertThat(waits).hasValue(0);
+
+    histories.awaitLastRecords(scenario.run("a"));
+    histories.awaitLastRecords(scenario.run("a"));
+
+    assertThat(waits).hasValue(1);
+    assertThat(stored).isCancelled();
   }
 
   @Test
