@@ -43,7 +43,7 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
 
   private final Counter skippedWrites;
 
-  /** Waits up to two seconds for a connection, and continues without one. */
+  /** Waits a few seconds for a connection, and continues without one. */
   public RedisCache(RedisSettings settings, MeterRegistry meters) {
     this.timeout = settings.timeout();
     this.connector = new RedisConnector(settings);

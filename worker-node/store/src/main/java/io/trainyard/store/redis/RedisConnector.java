@@ -69,7 +69,7 @@ final class RedisConnector implements AutoCloseable {
       connection =
           client
               .connectAsync(ByteArrayCodec.INSTANCE, uri)
-              .get(CONNECT_TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS);
+              .get(CONNECT_TIMEOUT.plus(LOGIN_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
