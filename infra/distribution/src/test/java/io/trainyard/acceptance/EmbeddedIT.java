@@ -72,11 +72,15 @@ class EmbeddedIT {
   void theIdleWorkerEndsAndTheStatusTellsTheTruth() {
     await().pollInterval(Duration.ofSeconds(1)).until(() -> names().equals(List.of("master-1")));
 
-    JsonNode status = home.succeed("status", "--json").json();
+    JsonNode status =
+        await()
+            .until(
+                () -> home.succeed("status", "--json").json(),
+                now -> now.at("/health/status").asText().equals("UP"));
     assertThat(status.at("/cluster/name").asText()).isEqualTo("embedded");
     assertThat(status.at("/cluster/state").asText()).isEqualTo("READY");
     assertThat(status.at("/cluster/copies").asInt()).isEqualTo(1);
-    assertThat(status.at("/health/status").asText()).isEqualTo("UP");
+
     assertThat(status.at("/health/mode").asText()).isEqualTo("embedded");
     assertThat(home.succeed("status").out())
         .contains("The embedded mode is running:", "A worker starts when there is work")

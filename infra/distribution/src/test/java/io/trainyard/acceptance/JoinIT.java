@@ -34,7 +34,7 @@ class JoinIT {
         // As after a first look at the window.
         succeed(joining, "start");
         succeed(joining, (join + " --name laptop --workers 1").split(" ", -1));
-        assertThat(stateOf(JOINED, sharing)).isEqualTo("UP");
+        awaitState(JOINED, "UP", sharing);
         assertThat(computersOf(sharing)).hasSize(2).contains("laptop");
 
         // Both workers train this run, which a command on the joined computer submits.

@@ -87,7 +87,7 @@ class JobLossIT extends FaultTest {
     EmbeddingRows embeddings = cluster.embeddings();
     String model = cluster.undisturbedModel(data.task());
     embeddings.deleteAll();
-    String run = submit(data.task());
+    String run = submitToOwner(data.task());
     await("both workers have stored embeddings")
         .atMost(FaultTestCluster.TIMEOUT)
         .until(
@@ -109,7 +109,7 @@ class JobLossIT extends FaultTest {
   @EnumSource
   void killDuringFoldsCostsNothingBeforeTheCheckpoint(Victim victim) {
     String model = folds().model();
-    String run = submit(folds().task());
+    String run = submitToOwner(folds().task());
     try (RecordingStreamListener stream = new RecordingStreamListener(cluster.client(), run)) {
       RunView before = awaitBothBeyondACheckpoint(run);
       assertThat(before.state()).as("state before the kill").isEqualTo(RunState.RUNNING);
@@ -126,10 +126,20 @@ class JobLossIT extends FaultTest {
     }
   }
 
+  /** A worker reports its free slot only after the end of its last run. */
+  private String submitToOwner(TaskRequest task) {
+    await("both workers are free")
+        .atMost(FaultTestCluster.TIMEOUT)
+        .until(
+            () ->
+                cluster.workersUp().stream().filter(worker -> worker.freeSlots() > 0).count() == 2);
+    return submit(task);
+  }
+
   /** Long enough for several segments after the first checkpoint, which is taken after 10 s. */
   private ReferenceRun folds() {
     if (folds == null) {
-      folds = ReferenceRun.lasting(Duration.ofSeconds(12), 10, JobLossIT::foldsOf, cluster.runs());
+      folds = ReferenceRun.lasting(Duration.ofSeconds(12), 14, JobLossIT::foldsOf, cluster.runs());
     }
     return folds;
   }

@@ -43,13 +43,13 @@ record ReferenceRun(TaskRequest task, int epochs, RunView end) {
     return new ReferenceRun(task, epochs, end);
   }
 
-  /** Of the second half, when the JVM has compiled the layers. */
+  /** The shortest, because a stall or a cold JVM would make the run too short for a fault. */
   private double epochSeconds(RunsClient runs) {
     List<Metric.Epoch> all =
         await()
             .until(
                 () -> FaultTestCluster.epochs(runs, end.runId()),
                 stored -> stored.size() == epochs);
-    return all.stream().skip(epochs / 2).mapToDouble(Metric.Epoch::seconds).average().orElseThrow();
+    return all.stream().mapToDouble(Metric.Epoch::seconds).min().orElseThrow();
   }
 }

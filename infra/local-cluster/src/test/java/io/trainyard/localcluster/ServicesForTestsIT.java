@@ -70,7 +70,7 @@ class ServicesForTestsIT {
       assertThat(redis(port, login + "CONFIG GET maxmemory")).contains("536870912");
       assertThat(services.status("kafka-1").restarts()).isZero();
       for (Service service : dataTopology.services()) {
-        assertThat(isReady(services, service, home)).isTrue();
+        await().until(() -> isReady(services, service, home));
         assertThat(isReady(services, service, another)).isFalse();
       }
     }

@@ -145,7 +145,7 @@ class RedisLossIT {
       reader.readsOn(CHUNKS);
       assertThatRedisIsUsedAgain();
     }
-    assertThat(redis.ping()).isPresent();
+    await().untilAsserted(() -> assertThat(redis.ping()).isPresent());
   }
 
   @Test

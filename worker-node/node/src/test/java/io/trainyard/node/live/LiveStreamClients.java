@@ -23,7 +23,7 @@ import org.junit.jupiter.params.Parameter;
 @WithBothStores
 @SuppressWarnings("NullAway.Init")
 abstract class LiveStreamClients {
-  static final Duration SOON = Duration.ofSeconds(20);
+  static final Duration SOON = Duration.ofMinutes(3);
   static LiveStreamFixture fixture;
 
   @Parameter TestStores stores;

@@ -1,5 +1,7 @@
 package io.trainyard.node.live;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
@@ -43,7 +45,7 @@ final class LiveStreamFixture implements AutoCloseable {
   static LiveStreamFixture start(RecordLog log) throws Exception {
     LiveStreamFixture fixture = new LiveStreamFixture(log);
     fixture.live.start();
-    fixture.journal.start().get(10, TimeUnit.SECONDS);
+    fixture.journal.start().get(LiveStreamClients.SOON.toSeconds(), TimeUnit.SECONDS);
     return fixture;
   }
 
@@ -65,7 +67,7 @@ final class LiveStreamFixture implements AutoCloseable {
         new Owner("worker-1", append(new WorkerStarted("worker-1", "http://x", 1)).offset());
     append(new AttemptOpened(runId, number, "worker-1", "dataset"));
     append(new Claimed(runId, number, owner));
-    telemetry.flush(Duration.ofSeconds(5));
+    assertThat(telemetry.flush(LiveStreamClients.SOON)).isTrue();
     append(
         new Started(
             runId,
@@ -78,12 +80,13 @@ final class LiveStreamFixture implements AutoCloseable {
   }
 
   void succeed(String runId, Owner owner) throws Exception {
-    telemetry.flush(Duration.ofSeconds(10));
+    assertThat(telemetry.flush(LiveStreamClients.SOON)).isTrue();
     append(new Succeeded(runId, 1, owner, result()));
   }
 
   Journal.AppliedEvent append(JournalEvent event) throws Exception {
-    Journal.AppliedEvent appliedEvent = journal.append(event).get(10, TimeUnit.SECONDS);
+    Journal.AppliedEvent appliedEvent =
+        journal.append(event).get(LiveStreamClients.SOON.toSeconds(), TimeUnit.SECONDS);
     if (!appliedEvent.decision().counted()) {
       throw new IllegalStateException(event + ": " + appliedEvent.decision());
     }

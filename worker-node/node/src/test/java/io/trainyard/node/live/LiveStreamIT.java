@@ -26,7 +26,7 @@ class LiveStreamIT extends LiveStreamClients {
 
     RecordingSubscriber client = listen("ended", null);
 
-    assertThat(client.closed.get(20, TimeUnit.SECONDS)).contains("ended");
+    assertThat(client.closed.get(SOON.toSeconds(), TimeUnit.SECONDS)).contains("ended");
     assertThat(sequences(client, null)).containsExactlyElementsOf(upTo(700));
     assertThat(sequences(client, LiveEventJson.METRIC)).containsExactlyElementsOf(upTo(700));
     assertThat(states(client))
@@ -50,7 +50,7 @@ class LiveStreamIT extends LiveStreamClients {
 
     RecordingSubscriber client = listen("own", null);
 
-    client.closed.get(20, TimeUnit.SECONDS);
+    client.closed.get(SOON.toSeconds(), TimeUnit.SECONDS);
     assertThat(sequences(client, null)).containsExactlyElementsOf(upTo(3));
     assertThat(sequences(client, LiveEventJson.METRIC)).containsExactlyElementsOf(upTo(3));
   }
@@ -64,12 +64,12 @@ class LiveStreamIT extends LiveStreamClients {
     sendTelemetry("followed", 1, 50);
     fixture.succeed("followed", owner);
 
-    client.closed.get(20, TimeUnit.SECONDS);
+    client.closed.get(SOON.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(sequences(client, LiveEventJson.METRIC)).containsExactlyElementsOf(upTo(50));
     assertThat(names(client)).endsWith("state", "result");
     RecordingSubscriber again = listen("followed", last(client).id());
-    again.closed.get(20, TimeUnit.SECONDS);
+    again.closed.get(SOON.toSeconds(), TimeUnit.SECONDS);
     assertThat(again.events()).isEmpty();
   }
 
@@ -97,7 +97,7 @@ class LiveStreamIT extends LiveStreamClients {
     await().atMost(SOON).until(() -> good.stream().allMatch(c -> c.named(null).size() == lines));
 
     good.forEach(c -> assertThat(sequences(c, null)).containsExactlyElementsOf(upTo(lines)));
-    assertThat(stalled.brokenOff.get(20, TimeUnit.SECONDS)).contains("read nothing");
+    assertThat(stalled.brokenOff.get(SOON.toSeconds(), TimeUnit.SECONDS)).contains("read nothing");
     assertThat(names(stalled)).hasSize(11).endsWith("gap");
     List<ServerSentEvent> rest = take("busy", last(stalled).id(), lines + 4 - 10);
     List<ServerSentEvent> all = new ArrayList<>(stalled.events().subList(0, 10));

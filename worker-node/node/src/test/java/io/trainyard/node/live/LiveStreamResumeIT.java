@@ -58,7 +58,10 @@ class LiveStreamResumeIT extends LiveStreamClients {
     String id = fixture.live.eventIdAt("long", metrics, logs).orElseThrow();
     RecordingSubscriber client = listen("long", id);
 
-    await().atMost(SOON).until(() -> sequences(client, LiveEventJson.METRIC).size() >= 3);
+    await()
+        .atMost(SOON)
+        .until(
+            () -> client.named(LiveEventJson.METRIC).size() >= 3 && client.named(null).size() >= 3);
     assertThat(sequences(client, LiveEventJson.METRIC)).containsExactly(1L, 2L, 3L);
     assertThat(sequences(client, null)).containsExactly(1L, 2L, 3L);
     assertThat(client.named(LiveEventJson.RESET)).isEmpty();
@@ -122,7 +125,11 @@ class LiveStreamResumeIT extends LiveStreamClients {
     double before = declared(LiveEventJson.GAP);
     RecordingSubscriber client = listen("old", null);
 
-    await().atMost(SOON).until(() -> client.named(null).size() == 10);
+    await()
+        .atMost(SOON)
+        .until(
+            () ->
+                client.named(null).size() == 10 && client.named(LiveEventJson.METRIC).size() >= 40);
     assertThat(client.first(LiveEventJson.GAP)).isPresent();
     assertThat(declared(LiveEventJson.GAP)).isEqualTo(before + 1);
     assertThat(client.first(LiveEventJson.GAP).orElseThrow().json())
@@ -153,7 +160,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
     await().atMost(SOON).until(() -> resumed.first(LiveEventJson.GAP).isPresent());
     assertThat(names(resumed)).startsWith("gap");
     RecordingSubscriber ofEnded = listen("changed", null);
-    assertThat(ofEnded.closed.get(20, TimeUnit.SECONDS)).contains("ended");
+    assertThat(ofEnded.closed.get(SOON.toSeconds(), TimeUnit.SECONDS)).contains("ended");
     assertThat(states(ofEnded)).containsExactly("CANCELLED");
   }
 

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -71,7 +73,11 @@ class MessagingIT {
   @Order(2)
   void sendsATestRecordAndReportsItsPosition() {
     try (LogDiagnostics probe = new LogDiagnostics(log, "node-1", Clock.systemUTC())) {
-      TestRecord first = probe.sendTestRecord();
+      // The first also has to log in, which may exceed its timeout.
+      TestRecord first =
+          await()
+              .ignoreExceptionsInstanceOf(TrainyardException.class)
+              .until(probe::sendTestRecord, Objects::nonNull);
       TestRecord second = probe.sendTestRecord();
 
       assertThat(first.topic()).isEqualTo(Topics.TEST.topicName());

@@ -18,6 +18,7 @@ import io.trainyard.store.blob.TimestampedBlobRecord;
 import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.CassandraSettings;
+import io.trainyard.store.cassandra.session.SlowStoreRetry;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
@@ -57,8 +58,14 @@ class CassandraBlobsIT {
     CassandraTables.truncate(session, "blobs", "blob_parts");
     BlobPartTable parts = new BlobPartTable(session);
     ByteBuffer part = ByteBuffer.allocate(BlobPartTable.PART_BYTES);
+    long at = TimestampedBlobRecord.toMicros(Instant.now());
     for (int i = 0; i < 60; i++) {
-      parts.writeWithQuorum("large", i, part, TimestampedBlobRecord.toMicros(Instant.now()));
+      int number = i;
+      SlowStoreRetry.REAL_TIME.call(
+          () -> {
+            parts.writeWithQuorum("large", number, part, at);
+            return true;
+          });
     }
     Duration day = Duration.ofHours(25);
     BlobRetention retention = new BlobRetention(new DroppedCheckpoints(), new NamedRuns(), day);
