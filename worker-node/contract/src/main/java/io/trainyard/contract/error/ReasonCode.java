@@ -162,6 +162,8 @@ public enum ReasonCode {
   ENCODING_MINUTES,
   FINE_TUNING_MINUTES,
   FINE_TUNING_NEEDS_ENCODER,
+  FINE_TUNING_TOO_FEW_ITEMS,
+  FINE_TUNING_TOO_MANY_ITEMS,
   /** The stored pictures are smaller than an encoder wants (width, height). */
   PICTURES_SMALL_FOR_ENCODER,
   /** The pictures may be drawings or scans, which a CNN may learn better than an encoder. */
@@ -363,10 +365,7 @@ public enum ReasonCode {
   TAGS_NEED_TABLE,
   /** (fewest items). */
   TOO_FEW_ITEMS,
-  /**
-   * Too many items are invalid (invalid items, all items, place of the first one, an {@code
-   * ImportNote} that says why).
-   */
+  /** (invalid items, all items, place of the first one, an {@code ImportNote} that says why). */
   FAULTY_ITEMS,
   /** The archive or folder has no pictures (file). */
   NO_PICTURES,

@@ -69,7 +69,7 @@ public enum FindingCode {
   FINE_TUNING_WOULD_HELP,
   /**
    * (compared items, score with fine-tuning, score without, 0 for accuracy or 1 for F1 or 2 for
-   * error, 1 if the gain is beyond noise).
+   * error or 3 for the F1 of a rare class, 1 if the gain is beyond noise).
    */
   FINE_TUNING_HELPED,
   /** The run has stored the model with the frozen encoder (the same values). */

@@ -4,14 +4,17 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Judge;
+import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
@@ -31,6 +34,10 @@ public final class FineTuningFindings {
 
   /** On smaller datasets fine-tuning seldom gains, so there its gain must be beyond noise. */
   private static final int ENOUGH_COMPARED = 200;
+
+  /** As the findings number them; the F1 of a rare class follows. */
+  private static final List<ScoreMetric> METRICS =
+      List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR);
 
   private FineTuningFindings() {}
 
@@ -60,10 +67,30 @@ public final class FineTuningFindings {
     if (fair.isEmpty() || frozen.isEmpty()) {
       return FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), 0);
     }
-    return verdict(
-        new PairedAnswers(
-                judged(job, labels, frozen), judged(job, labels, fair), PairedAnswers.History.NONE)
-            .improvement("", List.of()));
+    ModelAnswers after = judged(job, labels, fair);
+    ModelAnswers before = judged(job, labels, frozen).sharedWith(after);
+    Optional<RareClass> rare =
+        rareClass(job, labels, before).or(() -> rareClass(job, labels, after));
+    if (rare.isEmpty()) {
+      return verdict(before, after, METRICS.indexOf(after.metric()));
+    }
+    // Accuracy would favour a model that finds no case.
+    int index = labels.indexOf(rare.get().name());
+    return verdict(before.ofClass(index), after.ofClass(index), METRICS.size());
+  }
+
+  private static Optional<RareClass> rareClass(
+      TrainingJob job, List<String> labels, ModelAnswers answers) {
+    Target target = job.layout().target();
+    if (target.classes() != 2 || answers.answers().isEmpty()) {
+      return Optional.empty();
+    }
+    List<JudgedAnswer> judged =
+        answers.answers().stream().<JudgedAnswer>map(ModelAnswers.Answer::judged).toList();
+    return Optional.ofNullable(
+        target
+            .judge(labels, Calibration.NONE)
+            .rareClass(judged, at -> job.groups().groupOf(at.split(), at.index())));
   }
 
   private static ModelAnswers judged(
@@ -77,7 +104,9 @@ public final class FineTuningFindings {
             .toList());
   }
 
-  private static Finding verdict(Improvement change) {
+  private static Finding verdict(ModelAnswers frozen, ModelAnswers tuned, int metric) {
+    Improvement change =
+        new PairedAnswers(frozen, tuned, PairedAnswers.History.NONE).improvement("", List.of());
     Score before = change.before();
     Score after = change.after();
     int items = Math.toIntExact(change.sharedItems());
@@ -91,8 +120,6 @@ public final class FineTuningFindings {
         after.isBetterThan(before)
             ? FindingCode.FINE_TUNING_HELPED
             : FindingCode.FINE_TUNING_NO_BETTER;
-    int metric =
-        List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR).indexOf(after.metric());
     return code.with(Remedy.none(), items, shown(after), shown(before), metric, clear ? 1 : 0);
   }
 

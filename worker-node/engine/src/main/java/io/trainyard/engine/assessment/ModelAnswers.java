@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,27 @@ public record ModelAnswers(ScoreMetric metric, List<Answer> answers) {
                         one.labelValues(),
                         one.answerValues(),
                         twoClasses ? (JudgedAnswer.OfClass) one : null))
+            .toList());
+  }
+
+  ModelAnswers sharedWith(ModelAnswers other) {
+    Set<Integer> positions =
+        other.answers.stream().map(Answer::position).collect(Collectors.toSet());
+    return new ModelAnswers(
+        metric, answers.stream().filter(one -> positions.contains(one.position)).toList());
+  }
+
+  /** As if one class were a tag, so that their score is its F1. */
+  ModelAnswers ofClass(int index) {
+    UnaryOperator<List<Double>> only =
+        classes -> classes.stream().filter(one -> one == index).toList();
+    return new ModelAnswers(
+        ScoreMetric.F1,
+        answers.stream()
+            .map(
+                one ->
+                    new Answer(
+                        one.position, one.group, only.apply(one.label), only.apply(one.answer)))
             .toList());
   }
 

@@ -59,6 +59,32 @@ class FineTuningFindingsTest {
   }
 
   @Test
+  void aModelThatFindsTheRareClassWinsDespiteALowerAccuracy() {
+    assertThat(compare(SETTINGS, alarms(0), alarms(60)).text())
+        .contains("has helped", "F1 of the rare class is 50 % with fine-tuning and 0 % without");
+    assertThat(compare(SETTINGS, alarms(60), alarms(0)).rejectsFineTuning()).isTrue();
+  }
+
+  @Test
+  void aFewSharedCasesDoNotDecide() {
+    assertThat(compare(SETTINGS, alarms(60), alarms(60).subList(17, 400)).text())
+        .contains("the accuracy is");
+  }
+
+  /** The first 20 of 400 items are cases. */
+  private static List<HeldOutAnswer> alarms(int first) {
+    return IntStream.range(0, 400)
+        .mapToObj(
+            i ->
+                new HeldOutAnswer(
+                    Split.TEST,
+                    i,
+                    new double[] {i < 20 ? 1 : 0},
+                    i < first ? new float[] {0.2f, 0.8f} : new float[] {0.8f, 0.2f}))
+        .toList();
+  }
+
+  @Test
   void aRejectedFineTuningIsNotAdvisedAgain() {
     Finding advice =
         FindingCode.FINE_TUNING_WOULD_HELP.with(

@@ -85,12 +85,11 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
       throw withoutEncoder();
     }
     if (data.view().items() > MOST_ITEMS) {
-      throw refusal("Fine-tuning takes at most a million items.");
+      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MOST_ITEMS));
     }
     if (!canCompare(data)) {
       throw refusal(
-          "Fine-tuning needs %s validation and test items to show a gain. Add items, or train without it."
-              .formatted(PairedAnswers.FEWEST_ITEMS));
+          CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedAnswers.FEWEST_ITEMS));
     }
     for (HyperparameterDefinition<?> setting : EXCLUDED) {
       if (DatasetCompatibility.isChosen(spec, setting)) {
@@ -109,10 +108,13 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
         ErrorCode.INVALID_HYPERPARAMETER, HyperparameterCatalog.FINE_TUNE.key(), why);
   }
 
-  static TrainyardException withoutEncoder() {
+  private static TrainyardException refusal(CodedReason why) {
     return TrainyardException.ofField(
-        ErrorCode.INVALID_HYPERPARAMETER,
-        HyperparameterCatalog.FINE_TUNE.key(),
+        ErrorCode.INVALID_HYPERPARAMETER, HyperparameterCatalog.FINE_TUNE.key(), why);
+  }
+
+  static TrainyardException withoutEncoder() {
+    return refusal(
         CodedReason.of(
             ReasonCode.FINE_TUNING_NEEDS_ENCODER,
             encoders().map(Encoder::key).collect(Collectors.joining(", "))));

@@ -53,7 +53,7 @@ class FineTuningChoiceTest {
       assertThatThrownBy(() -> run(data, Map.of())).hasMessageContaining(encoders);
     }
     assertThatThrownBy(() -> run(ExampleData.table(2_000_000, true), Map.of()))
-        .hasMessageContaining("a million items");
+        .hasMessageContaining("1,000,000 items");
     assertThatThrownBy(() -> run(ExampleData.table(60, true), Map.of()))
         .hasMessageContaining("needs 20 validation and test items");
   }

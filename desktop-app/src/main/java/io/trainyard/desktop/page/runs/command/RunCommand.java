@@ -53,7 +53,8 @@ public enum RunCommand {
       case RESUME -> run.state() == RunState.PAUSED || run.state() == RunState.PAUSING;
       case CANCEL, STEER -> !ended;
       case RETRY -> ended && run.state() != RunState.SUCCEEDED;
-      case CONTINUE, EXPORT, REMOVE -> ended;
+      case CONTINUE -> ended && (run.result() == null || !run.result().keptFrozenEncoder());
+      case EXPORT, REMOVE -> ended;
       case ARCHIVE -> ended && !run.archived();
       case UNARCHIVE -> run.archived();
     };

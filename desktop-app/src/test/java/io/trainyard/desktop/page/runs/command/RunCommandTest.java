@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.page.SampleRuns;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,19 @@ class RunCommandTest {
     assertThat(RunCommand.RETRY.appliesTo(List.of(ended))).as("it succeeded").isFalse();
     RunView failed = SampleRuns.run("c", RunState.FAILED);
     assertThat(RunCommand.RETRY.appliesTo(List.of(failed, failed))).isTrue();
+  }
+
+  @Test
+  void doesNotContinueARunThatHasKeptTheFrozenEncoder() {
+    Finding kept = FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), 30);
+    RunView frozen =
+        SampleRuns.run(
+            "c",
+            RunState.SUCCEEDED,
+            run -> run.withObjectProperty("result").putPOJO("findings", List.of(kept)));
+
+    assertThat(RunCommand.CONTINUE.appliesTo(List.of(frozen))).isFalse();
+    assertThat(RunCommand.CLONE.appliesTo(List.of(frozen))).isTrue();
   }
 
   @Test
