@@ -14,12 +14,14 @@ import io.trainyard.engine.graph.Parameter;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An encoder and a head that learn the items of a file, which callers name by position. The trunk
@@ -36,9 +38,10 @@ public final class TunableEncoder implements AutoCloseable {
   private final List<Parameter> parameters;
   private final IntFunction<ItemContent> items;
   private final RowCache ofTrunk;
-  private final RowCache features;
+  private final AnswerCache answers;
   private final Embedder trunk;
   private final TuningSession session;
+  private IntFunction<Optional<float[]>> ofOthers = position -> Optional.empty();
 
   /** Loads the encoder. Takes the units of each of the head's layers, the last one included. */
   public TunableEncoder(
@@ -52,12 +55,12 @@ public final class TunableEncoder implements AutoCloseable {
     this.parameters = TuningGraph.parameters(encoder, units);
     this.items = items;
     this.ofTrunk = new RowCache(files.create(0), encoder.trunkSize());
-    this.features = new RowCache(files.create(0), encoder.whole().size());
+    this.answers = new AnswerCache(files.create(0), encoder, units.get(units.size() - 1));
     try {
       this.trunk = encoder.openTrunk(weights);
     } catch (IOException | RuntimeException e) {
       try (ofTrunk;
-          features) {
+          answers) {
         throw e;
       }
     }
@@ -95,23 +98,46 @@ public final class TunableEncoder implements AutoCloseable {
 
   public void setParameters(float[] values) {
     if (session.setParameters(values)) {
-      features.clear();
+      answers.rows().clear();
     }
   }
 
   /** The sums of the head's last layer for each item. */
   public float[][] outputs(int[] positions) {
-    float[][] outputs = new float[positions.length][];
+    return Stream.of(answers(positions)).map(answers::outputs).toArray(float[][]::new);
+  }
+
+  /**
+   * The outputs and the {@link #features} of each item in one row, computed once for these
+   * parameters.
+   */
+  public float[][] answers(int[] positions) {
+    RowCache rows = answers.rows();
+    for (int position : rows.missing(positions)) {
+      ofOthers.apply(position).ifPresent(row -> rows.put(position, row));
+    }
+    int[] missing = rows.missing(positions);
     compute(
-        positions,
+        missing,
         part -> session.answer(part.trunk()),
-        (part, answers) -> {
+        (part, found) -> {
           for (int i = 0; i < part.items().length; i++) {
-            outputs[part.items()[i]] = answers.outputs()[i];
-            features.put(positions[part.items()[i]], answers.features()[i]);
+            answers.put(missing[part.items()[i]], found.outputs()[i], found.features()[i]);
           }
         });
-    return outputs;
+    return IntStream.of(positions).mapToObj(rows::get).toArray(float[][]::new);
+  }
+
+  public int answerSize() {
+    return answers.size();
+  }
+
+  /**
+   * Takes the {@link #answers} of other computers, by position. From now on, answer only with their
+   * parameters.
+   */
+  public void takeAnswersFrom(IntFunction<Optional<float[]>> others) {
+    ofOthers = others;
   }
 
   /**
@@ -138,16 +164,9 @@ public final class TunableEncoder implements AutoCloseable {
     return sum;
   }
 
-  /**
-   * Computes the {@link #features} of these items, unless they were answered with these parameters.
-   */
-  public void prepareFeatures(int[] positions) {
-    outputs(features.missing(positions));
-  }
-
-  /** What the head receives for an item. */
+  /** What the head receives for an item that has been answered. */
   public float[] features(int position) {
-    return features.get(position);
+    return answers.features(position);
   }
 
   /** The receiver gets the results in a fixed order, on the calling thread. */
@@ -189,7 +208,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   private void closeTrunk() throws IOException {
     try (ofTrunk;
-        features) {
+        answers) {
       trunk.close();
     }
   }

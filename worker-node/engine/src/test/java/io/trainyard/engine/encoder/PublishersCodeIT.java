@@ -195,7 +195,7 @@ class PublishersCodeIT {
           .doubles(values.capacity(), -0.03, 0.03)
           .forEach(value -> values.put((float) value));
       own.setParameters(values.array());
-      own.prepareFeatures(all);
+      own.answers(all);
       List<float[]> numbers =
           IntStream.of(all)
               .mapToObj(

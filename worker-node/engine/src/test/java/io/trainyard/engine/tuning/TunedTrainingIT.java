@@ -45,8 +45,12 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,13 +77,7 @@ class TunedTrainingIT {
 
   @Test
   void aResumedTrainingOnOtherThreadsHasTheSameBitsAndItsFilesTheSameAnswers() throws IOException {
-    try (TunableEncoder encoder =
-        new TunableEncoder(
-            SplitEncoder.of(RUN.embedding().orElseThrow()).orElseThrow(),
-            List.of(8, 2),
-            weights,
-            TunedTrainingIT::item,
-            new TemporaryFolder(folder, 0))) {
+    try (TunableEncoder encoder = open(TunedTrainingIT::item)) {
       TrainingJob job =
           TrainingJob.of(RUN.layout(), SETTINGS, positions(16), positions(2), positions(2))
               .withNetworks(Network.behind(encoder));
@@ -108,6 +106,52 @@ class TunedTrainingIT {
           CheckpointFile.readForPrediction(new ByteArrayInputStream(last), last.length),
           whole.heldOut().get(0));
     }
+  }
+
+  @Test
+  void theOwnerComputesOnlyTheAnswersThatAHelperLacks() throws IOException {
+    Set<Integer> computed = new HashSet<>();
+    int[] all = IntStream.range(0, 8).toArray();
+    // Three training, two validation and three test items. A helper has no validation items.
+    try (TunableEncoder owner =
+            open(
+                at -> {
+                  computed.add(at);
+                  return item(at);
+                });
+        TunableEncoder helper = open(at -> item(at < 3 ? at : at + 2))) {
+      float[] parameters =
+          owner
+              .initialParameters(Network.initialise(RUN.layout(), SETTINGS).parameters(), 1)
+              .toArray();
+      FinalItems ofHelper = new FinalItems(helper, 3, 3, 2);
+      owner.setParameters(parameters);
+      new FinalItems(owner, 5, 3, 2)
+          .takeFrom(
+              index ->
+                  index == 0
+                      ? Optional.empty()
+                      : Optional.of(ofHelper.answer(parameters, index, 1)));
+
+      float[][] helped = owner.answers(all);
+
+      assertThat(computed).containsExactlyInAnyOrder(2, 3, 4, 5);
+      try (TunableEncoder alone = open(TunedTrainingIT::item)) {
+        alone.setParameters(parameters);
+        float[][] expected = alone.answers(all);
+        IntStream.of(all)
+            .forEach(at -> assertThat(helped[at]).containsExactly(expected[at], within(1e-4f)));
+      }
+    }
+  }
+
+  private TunableEncoder open(IntFunction<ItemContent> items) throws IOException {
+    return new TunableEncoder(
+        SplitEncoder.of(RUN.embedding().orElseThrow()).orElseThrow(),
+        List.of(8, 2),
+        weights,
+        items,
+        new TemporaryFolder(folder, 0));
   }
 
   private void assertAnswers(PredictingModel model, HeldOutAnswer expected) throws IOException {

@@ -13,19 +13,18 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Lets helpers answer the training items of the assessment, while the owner tests the model. They
- * begin with the last items and the owner with the first, so it never waits. For the training
- * thread.
+ * Lets helpers answer items after the last epoch, while the owner tests the model. They begin with
+ * the last items and the owner with the first, so it never waits. For the training thread.
  */
 public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
-  private static final int PIECE = 1024;
 
   /** 8 MB. */
-  private static final long MOST_NUMBERS = 2_000_000;
+  private static final int MOST_NUMBERS = 2_000_000;
 
   /** An owner that is far from Redis would lose more by asking than it gains. */
   private static final long BETWEEN_READS = Duration.ofMillis(100).toNanos();
@@ -35,32 +34,53 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
   private final TrainingJob job;
   private final ExchangeBackoff redis;
   private final LongSupplier nanoTime;
+  private final Wanted wanted;
   private final int outputs;
 
   /** NaN where an answer is missing. */
   private float[] answers = new float[0];
 
   private long lastRead;
+  private int parameterCount;
+
+  /**
+   * What the helpers' {@link HelperTraining.Answerer} is asked for.
+   *
+   * @param items how many, after so many epochs
+   * @param outputs the numbers of one answer
+   * @param piece the items of one message
+   */
+  public record Wanted(IntUnaryOperator items, int outputs, int piece) {
+    /** The training items of the assessment, unless there are trees, which are the better work. */
+    public static Wanted of(TrainingJob job) {
+      return new Wanted(
+          epochs -> job.hyperparameters().trees() ? 0 : Assessor.learnedItems(job, epochs),
+          job.layout().target().outputs(),
+          1024);
+    }
+  }
 
   public HelperAnswers(
-      WorkerExchange exchange, ExchangeKeys keys, TrainingJob job, LongSupplier nanoTime) {
+      WorkerExchange exchange,
+      ExchangeKeys keys,
+      TrainingJob job,
+      Wanted wanted,
+      LongSupplier nanoTime) {
     this.exchange = exchange;
     this.keys = keys;
     this.job = job;
     this.redis = new ExchangeBackoff(keys.runId(), nanoTime);
     this.nanoTime = nanoTime;
-    this.outputs = job.layout().target().outputs();
+    this.wanted = wanted;
+    this.outputs = wanted.outputs();
   }
 
   /** Asks those helpers whose link carries the network and the answers in time. */
   void ask(Pace owner, List<Pace> helpers, FloatArray parameters, int epochs) {
-    int items = Assessor.learnedItems(job, epochs);
+    parameterCount = parameters.length();
+    int items = Math.min(wanted.items().applyAsInt(epochs), MOST_NUMBERS / outputs);
     List<Pace> asked = helpers.stream().filter(helper -> pays(owner, helper, items)).toList();
-    // Trees are the better work for helpers, and fine-tuning needs embeddings instead of answers.
-    if (asked.isEmpty()
-        || (long) items * outputs > MOST_NUMBERS
-        || job.hyperparameters().trees()
-        || job.hyperparameters().fineTunes()) {
+    if (asked.isEmpty()) {
       return;
     }
     answers = new float[items * outputs];
@@ -76,15 +96,16 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
 
   /** Answering a batch takes a third of the time of learning it. */
   private boolean pays(Pace owner, Pace helper, int items) {
-    int parameters = Math.toIntExact(job.layout().parameters());
-    double bytes = Float.BYTES * (parameters + (double) items * outputs);
-    double transfer = helper.delay() * bytes / (2.0 * QuantizedChange.bytesFor(parameters));
+
+    double bytes = Float.BYTES * (parameterCount + (double) items * outputs);
+    double transfer = helper.delay() * bytes / (2.0 * QuantizedChange.bytesFor(parameterCount));
     return transfer < owner.step() / 3 * items / job.hyperparameters().batchSize();
   }
 
-  private static List<HelperMessage.Items> pieces(int items, int turn, int helpers) {
-    return IntStream.iterate((items - 1) / PIECE - turn, at -> at >= 0, at -> at - helpers)
-        .mapToObj(at -> new HelperMessage.Items(at * PIECE, Math.min(PIECE, items - at * PIECE)))
+  private List<HelperMessage.Items> pieces(int items, int turn, int helpers) {
+    int size = wanted.piece();
+    return IntStream.iterate((items - 1) / size - turn, at -> at >= 0, at -> at - helpers)
+        .mapToObj(at -> new HelperMessage.Items(at * size, Math.min(size, items - at * size)))
         .toList();
   }
 
@@ -106,8 +127,9 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
         .toList();
   }
 
-  private void readIfDue() {
-    if (nanoTime.getAsLong() - lastRead >= BETWEEN_READS) {
+  /** To be called during long work, because the exchange forgets. */
+  public void readIfDue() {
+    if (answers.length > 0 && nanoTime.getAsLong() - lastRead >= BETWEEN_READS) {
       for (Optional<Parcel> parcel = next(); parcel.isPresent(); parcel = next()) {
         keep(parcel.get());
       }
@@ -129,7 +151,7 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
   }
 
   private StoredArray kept() {
-    return keys.keptParameters(Math.toIntExact(job.layout().parameters()));
+    return keys.keptParameters(parameterCount);
   }
 
   @Override

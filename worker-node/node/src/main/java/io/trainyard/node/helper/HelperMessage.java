@@ -85,7 +85,7 @@ sealed interface HelperMessage {
   record Changed(String worker, long number, double[] losses, long nanos)
       implements HelperMessage {}
 
-  /** The helper should answer these training items with the model, in this order. */
+  /** The helper should answer these items with the model, in this order. */
   record Answer(List<Items> pieces) implements HelperMessage {}
 
   /** Comes with the outputs for one piece of {@link Answer}. */

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 public record HelperTraining(
     LearningNetwork network, ShareLearner learner, Answerer answerer, Runnable release) {
-  /** Answers training items with the network as it is. */
+  /** Answers items with the network as it is. */
   @FunctionalInterface
   public interface Answerer {
     /** The outputs of consecutive items, one after the other. */
@@ -47,7 +47,7 @@ public record HelperTraining(
     return new HelperTraining(
         network,
         learner,
-        learner::answer,
+        data.answerer().map(own -> own.apply(network)).orElse(learner::answer),
         () -> {
           learner.close();
           network.release();

@@ -51,7 +51,12 @@ class AdaptiveHelpersTest {
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
   private final HelperAnswers answers =
-      new HelperAnswers(laptop, SimulatedLaptop.KEYS, job(TRAINING), laptop.clock::get);
+      new HelperAnswers(
+          laptop,
+          SimulatedLaptop.KEYS,
+          job(TRAINING),
+          HelperAnswers.Wanted.of(job(TRAINING)),
+          laptop.clock::get);
   private long ownItems;
 
   @Tag("long")

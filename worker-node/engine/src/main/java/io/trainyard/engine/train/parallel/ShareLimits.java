@@ -10,11 +10,17 @@ import io.trainyard.engine.train.TrainingJob;
  * @param roundIterations those of a round with equal shares, and the fewest that are worth any
  *     round
  * @param trialIterations measure a new helper
+ * @param roundSeconds the least, because helpers wait while the owner ends its batch and adds the
+ *     results, and for who ends last
  */
 public record ShareLimits(
-    int fewestItems, int itemsPerWorker, int roundIterations, int trialIterations) {
+    int fewestItems,
+    int itemsPerWorker,
+    int roundIterations,
+    int trialIterations,
+    double roundSeconds) {
   /** One item takes as long as a whole batch of other networks. */
-  private static final ShareLimits FINE_TUNING = new ShareLimits(2, 3, 8, 2);
+  private static final ShareLimits FINE_TUNING = new ShareLimits(2, 3, 8, 2, 6);
 
   public static ShareLimits of(TrainingJob job, int shares) {
     return job.hyperparameters().fineTunes() && shares > 1
@@ -23,6 +29,6 @@ public record ShareLimits(
   }
 
   static ShareLimits usual(int roundIterations) {
-    return new ShareLimits(8, 12, roundIterations, 12);
+    return new ShareLimits(8, 12, roundIterations, 12, 1.2);
   }
 }

@@ -21,9 +21,6 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
   /** In longer rounds, the workers' networks drift too far apart. */
   public static final int LONGEST = 200;
 
-  /** Helpers wait while the owner ends its batch and adds the results, and for who ends last. */
-  private static final double SHORTEST_NANOS = 1.2e9;
-
   /** Of a round; about as much as the speed of a busy computer varies. */
   private static final double SPARE_PART = 0.2;
 
@@ -101,7 +98,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
   private double wantedLength(List<Pace> workers) {
     double link = workers.stream().skip(1).mapToDouble(Pace::delay).max().orElseThrow();
     double ofOwner = Math.max(2 * workers.get(0).delay(), 50 * overhead);
-    double nanos = Math.max(SHORTEST_NANOS, Math.max(10 * link, ofOwner));
+    double nanos = Math.max(limits.roundSeconds() * 1e9, Math.max(10 * link, ofOwner));
     return Math.max(limits.roundIterations(), nanos * speed(workers) / work(workers));
   }
 

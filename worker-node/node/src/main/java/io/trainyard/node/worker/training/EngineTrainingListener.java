@@ -20,7 +20,8 @@ record EngineTrainingListener(
     TrainingSessionListener listener,
     CheckpointSaver checkpointSaver,
     ValidationCurve curve,
-    AttemptTrees trees)
+    AttemptTrees trees,
+    Runnable beforeTest)
     implements TrainingListener {
   /** Of more epochs, the log has only every tenth while they are quick. */
   private static final int MANY_EPOCHS = 30;
@@ -63,6 +64,7 @@ record EngineTrainingListener(
         });
     if (phase == TrainingPhase.TEST) {
       trees.grow();
+      beforeTest.run();
     }
   }
 

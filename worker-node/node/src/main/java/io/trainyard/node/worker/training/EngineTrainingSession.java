@@ -166,30 +166,26 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       return fineTune(prepared, plain, start);
     }
     TrainingJob job = prepared.startingState().applyTo(plain, attemptSpec.steering());
-    return train(
-        prepared, job, start, finished -> ModelSaver.Candidate.of(submitted, job, finished));
+    return train(prepared, job, start, new ModelMaker.Plain(submitted, job));
   }
 
   private SessionOutcome fineTune(Prepared prepared, TrainingJob frozen, long loadStart)
       throws IOException {
     try (TuningData data =
-        TuningData.open(
-            prepared.provenance(),
-            resources,
-            List.of(Split.values()),
-            split -> resources.data().chunks(prepared.manifest(), split, control::retryUntilStop),
-            control::step)) {
-      FineTuning tuning =
-          new FineTuning(
-              prepared.provenance(), prepared.manifest(), frozen, data, reporter, control);
+            TuningData.open(
+                prepared.provenance(),
+                resources,
+                List.of(Split.values()),
+                split ->
+                    resources.data().chunks(prepared.manifest(), split, control::retryUntilStop),
+                control::step);
+        FineTuning tuning =
+            new FineTuning(
+                prepared.provenance(), prepared.manifest(), frozen, data, reporter, control)) {
       TrainingJob job =
           tuning.job(plain -> prepared.startingState().applyTo(plain, attemptSpec.steering()));
-      return train(prepared, job, loadStart, tuning::better);
+      return train(prepared, job, loadStart, tuning);
     }
-  }
-
-  private interface ModelMaker {
-    ModelSaver.Candidate of(TrainingOutcome.Finished finished) throws IOException;
   }
 
   /** What to train, and the state to start from. */
@@ -259,6 +255,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             resources.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             job,
+            maker.wanted(),
             System::nanoTime);
     AttemptTrees trees = new AttemptTrees(job, board, mayGetHelp, ledger, reporter, control);
     TrainingOutcome outcome;
@@ -269,7 +266,13 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
               .train(
                   job,
                   new EngineTrainingListener(
-                      reporter, control, listener, checkpointSaver, curve, trees),
+                      reporter,
+                      control,
+                      listener,
+                      checkpointSaver,
+                      curve,
+                      trees,
+                      () -> maker.beforeTest(answers)),
                   answers);
     }
     try (answers) {
@@ -277,7 +280,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(maker, trees.addTo(finished), assessor(changes, answers), loadSeconds)
+          ? finish(maker.make(trees.addTo(finished), answers), changes, loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
@@ -299,24 +302,15 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     return new SessionOutcome.Stopped(stopped.iteration());
   }
 
-  private ModelAssessor assessor(DataChanges changes, HelperAnswers answers) {
-    return new ModelAssessor(curve, resources.weights(), changes, answers);
-  }
-
   private SessionOutcome finish(
-      ModelMaker maker,
-      TrainingOutcome.Finished finished,
-      ModelAssessor assessor,
-      double loadSeconds)
-      throws IOException {
-    long start = System.nanoTime();
-    ModelSaver.Candidate candidate = maker.of(finished);
-    double choiceSeconds = (System.nanoTime() - start) / NANOS;
+      ModelSaver.Candidate candidate, DataChanges changes, double loadSeconds) throws IOException {
+    ModelAssessor assessor =
+        new ModelAssessor(curve, resources.weights(), changes, candidate.known());
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {
       RunResult result =
           new ModelSaver(resources.blobs()::putVerified, assessor)
-              .save(attemptSpec, candidate, loadSeconds, choiceSeconds, control);
+              .save(attemptSpec, candidate, loadSeconds, control);
       return new SessionOutcome.Finished(result.withComputers(ledger.computers()));
     } finally {
       candidate.model().release();

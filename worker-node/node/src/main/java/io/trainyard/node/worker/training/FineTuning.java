@@ -6,47 +6,67 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.FineTuningFindings;
+import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.Stopwatch;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingOutcome.Finished;
+import io.trainyard.engine.tuning.FinalItems;
+import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.node.choice.FoldChoice;
+import io.trainyard.node.helper.HelperAnswers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an attempt that fine-tunes does before and after its training loop. For the training thread.
- *
- * @param frozen the run's job on the embeddings of the frozen encoder
  */
-record FineTuning(
-    ModelProvenance submitted,
-    DatasetManifest manifest,
-    TrainingJob frozen,
-    TuningData data,
-    RunReporter reporter,
-    TrainingControl control) {
-  /**
-   * The assessment sees a tenth of the training items, but at least so many. Each costs a pass
-   * through the encoder.
-   */
-  private static final int FEWEST_ASSESSED = 200;
+final class FineTuning implements ModelMaker, AutoCloseable {
+  private final ModelProvenance submitted;
+  private final DatasetManifest manifest;
+  private final TrainingJob frozen;
+  private final TuningData data;
+  private final FinalItems finalItems;
+  private final RunReporter reporter;
+  private final TrainingControl control;
+  private final Stopwatch choice = new Stopwatch(System::nanoTime, 0);
 
-  private static final int ASSESSED_OF_A_CLASS = 15;
+  /** What a run without fine-tuning would give. */
+  private @Nullable Finished baseline;
+
+  /** The job is the run's, on the embeddings of the frozen encoder. */
+  FineTuning(
+      ModelProvenance submitted,
+      DatasetManifest manifest,
+      TrainingJob frozen,
+      TuningData data,
+      RunReporter reporter,
+      TrainingControl control) {
+    this.submitted = submitted;
+    this.manifest = manifest;
+    this.frozen = frozen;
+    this.data = data;
+    this.finalItems = data.finalItems(submitted);
+    this.reporter = reporter;
+    this.control = control;
+  }
 
   /**
    * A random head would first distort the encoder (Kumar et al., 2022), so a new run starts with a
@@ -70,50 +90,80 @@ record FineTuning(
         .withRecordedSteering(job.recordedSteering());
   }
 
-  /**
-   * Trains the model that a run without fine-tuning would give, and returns the better one, which
-   * the caller releases.
-   */
-  ModelSaver.Candidate better(Finished tuned) throws IOException {
-    reporter.info("compares the model with that of the frozen encoder");
-    Runnable step = () -> ModelAssessor.step(control);
-    Finished baseline =
-        trainFrozen(
-            frozen.training() instanceof InMemorySplitData
-                ? FoldChoice.usual(manifest, frozen.layout())
-                : 1,
-            step);
-    Finding verdict =
-        FineTuningFindings.compare(frozen, submitted.labels(), baseline.heldOut(), tuned.heldOut());
-    UnaryOperator<Assessment> withVerdict =
-        assessment -> FineTuningFindings.addTo(assessment, verdict);
-    if (verdict.rejectsFineTuning()) {
-      return new ModelSaver.Candidate(
-          new TrainedModel(baseline.networks(), ModelSaver.provenance(submitted, baseline)),
-          frozen.anew(baseline.hyperparameters(), frozen::split),
-          tuned.withModelOf(baseline),
-          withVerdict);
+  @Override
+  public HelperAnswers.Wanted wanted() {
+    return new HelperAnswers.Wanted(
+        epochs -> finalItems.size(), data.encoder().answerSize(), TunableEncoder.ITEMS_AT_ONCE);
+  }
+
+  @Override
+  public void beforeTest(HelperAnswers ofHelpers) {
+    finalItems.takeFrom(index -> ofHelpers.of(index, 1).map(rows -> rows.get(0)));
+    reporter.info("trains the model with the frozen encoder, to compare both");
+    long folds =
+        frozen.training() instanceof InMemorySplitData
+            ? FoldChoice.usual(manifest, frozen.layout())
+            : 1;
+    choice.start();
+    try {
+      baseline =
+          trainFrozen(
+              folds,
+              () -> {
+                control.step();
+                ofHelpers.readIfDue();
+              });
+    } catch (TrainingStoppedException e) {
+      // The test notices the stop, too, and leaves a state that can be saved.
+      reporter.info("stops before the comparison");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    baseline.release();
+    choice.stop();
+  }
+
+  /** Returns the better of the two models. */
+  @Override
+  public ModelSaver.Candidate make(Finished tuned, TrainingAnswers ofHelpers) throws IOException {
+    Finished other = Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
+    choice.start();
+    Finding verdict =
+        FineTuningFindings.compare(frozen, submitted.labels(), other.heldOut(), tuned.heldOut());
+    baseline = null;
+    if (verdict.rejectsFineTuning()) {
+      return candidate(
+          new TrainedModel(other.networks(), ModelSaver.provenance(submitted, other)),
+          frozen.anew(other.hyperparameters(), frozen::split),
+          tuned.withModelOf(other),
+          verdict);
+    }
+    other.release();
+    Runnable step = () -> ModelAssessor.step(control);
     TrainingJob embedded = embedded(tuned, step);
     TrainedModel model =
         TrainedModel.ofParameters(
             ModelSaver.provenance(submitted, tuned), tuned.network().copyParameters());
+    return candidate(ModelCalibrator.addRanges(model, frozen, step), embedded, tuned, verdict);
+  }
+
+  private ModelSaver.Candidate candidate(
+      TrainedModel model, TrainingJob job, Finished finished, Finding verdict) {
     return new ModelSaver.Candidate(
-        ModelCalibrator.addRanges(model, frozen, step), embedded, tuned, withVerdict);
+        model,
+        job,
+        finished,
+        TrainingAnswers.NONE,
+        choice.seconds(),
+        assessment -> FineTuningFindings.addTo(assessment, verdict));
   }
 
   private TrainingJob embedded(Finished tuned, Runnable step) {
-    int learned =
-        (int)
-            Math.max(
-                frozen.training().items() / 10,
-                Math.max(FEWEST_ASSESSED, ASSESSED_OF_A_CLASS * submitted.classes()));
     data.encoder().setParameters(tuned.network().parameters());
     return frozen.anew(
         frozen.hyperparameters(),
         split ->
-            data.embeddings(split, split == Split.TRAINING ? learned : Integer.MAX_VALUE, step));
+            data.embeddings(
+                split, split == Split.TRAINING ? finalItems.assessed() : Integer.MAX_VALUE, step));
   }
 
   private Finished trainFrozen(long folds, Runnable step) throws IOException {
@@ -138,5 +188,12 @@ record FineTuning(
     throw new TrainyardException(
         ErrorCode.INVALID_HYPERPARAMETER,
         "The head diverges even with the frozen encoder. Try it with the default units.");
+  }
+
+  @Override
+  public void close() {
+    if (baseline != null) {
+      baseline.release();
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -36,23 +37,16 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
    * A model that is to be assessed and stored.
    *
    * @param job has the items as its networks receive them
+   * @param choiceSeconds went into choosing it, which counts as testing
    * @param completion adds what only the run knows to the assessment
    */
   record Candidate(
       TrainedModel model,
       TrainingJob job,
       TrainingOutcome.Finished finished,
-      UnaryOperator<Assessment> completion) {
-    static Candidate of(
-        ModelProvenance submitted, TrainingJob job, TrainingOutcome.Finished finished) {
-      return new Candidate(
-          new TrainedModel(finished.networks(), provenance(submitted, finished))
-              .withTrees(finished.trees()),
-          job,
-          finished,
-          UnaryOperator.identity());
-    }
-  }
+      TrainingAnswers known,
+      double choiceSeconds,
+      UnaryOperator<Assessment> completion) {}
 
   static ModelProvenance provenance(ModelProvenance submitted, TrainingOutcome.Finished finished) {
     return submitted
@@ -61,13 +55,9 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         .withMargin(finished.margin());
   }
 
-  /** Stores the model; retries while the store is unavailable. Choosing it counts as testing. */
+  /** Stores the model; retries while the store is unavailable. */
   RunResult save(
-      AttemptSpec attemptSpec,
-      Candidate candidate,
-      double loadSeconds,
-      double choiceSeconds,
-      TrainingControl control)
+      AttemptSpec attemptSpec, Candidate candidate, double loadSeconds, TrainingControl control)
       throws IOException {
     long start = System.nanoTime();
     ModelProvenance provenance = candidate.model().provenance();
@@ -98,7 +88,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
             seconds(
                 finished.phaseTimes(),
                 loadSeconds,
-                choiceSeconds + backtestSeconds,
+                candidate.choiceSeconds() + backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
     return result

@@ -156,11 +156,19 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
       TuningData.checkDisk(run, manifest, resources, /* endsRun= */ false);
       TuningData data =
           TuningData.open(
-              run, resources, List.of(Split.TRAINING), chunks(manifest, Optional.empty()), step);
+              run,
+              resources,
+              List.of(Split.TRAINING, Split.TEST),
+              chunks(manifest, Optional.empty()),
+              step);
       return new HelperDatasetInfo(
           run.layout(),
           data.positions(Split.TRAINING),
           Network.behind(data.encoder()),
+          Optional.of(
+              network ->
+                  (first, count) ->
+                      data.finalItems(run).answer(network.parameters(), (int) first, count)),
           data::close);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -9,6 +9,7 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TemporaryFiles;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.tuning.FinalItems;
 import io.trainyard.engine.tuning.TunableEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,13 +72,16 @@ record TuningData(ItemFile items, TunableEncoder encoder, int batchSize) impleme
     return items.view(split, items.items(split), batchSize, position -> new float[] {position});
   }
 
+  FinalItems finalItems(ModelProvenance run) {
+    return FinalItems.of(encoder, items, run.classes());
+  }
+
   /** The first items as the head receives them from the encoder with its last parameters. */
   SplitData embeddings(Split split, int most, Runnable step) {
     int count = Math.min(most, items.items(split));
     int end = items.start(split) + count;
     for (int first = items.start(split); first < end; first += TunableEncoder.ITEMS_AT_ONCE) {
-      encoder.prepareFeatures(
-          IntStream.range(first, end).limit(TunableEncoder.ITEMS_AT_ONCE).toArray());
+      encoder.answers(IntStream.range(first, end).limit(TunableEncoder.ITEMS_AT_ONCE).toArray());
       step.run();
     }
     return items.view(split, count, batchSize, encoder::features);

@@ -123,8 +123,8 @@ public final class LargeNetworkMain implements TrainingListener {
                 new ValidationCurve(), file -> folder, DataChanges.NONE, TrainingAnswers.NONE))
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null),
-            ModelSaver.Candidate.of(submitted, job, (TrainingOutcome.Finished) outcome),
-            0,
+            new ModelMaker.Plain(submitted, job)
+                .make((TrainingOutcome.Finished) outcome, TrainingAnswers.NONE),
             0,
             new TrainingControl(() -> true));
     System.out.println("saved the model of epoch " + outcome.iteration());

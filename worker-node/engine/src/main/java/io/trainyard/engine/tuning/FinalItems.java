@@ -1,0 +1,60 @@
+package io.trainyard.engine.tuning;
+
+import io.trainyard.data.item.ItemFile;
+import io.trainyard.data.item.Split;
+import java.nio.FloatBuffer;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The items that pass a fine-tuned encoder after the last epoch. All workers give them the same
+ * indices: the test items, and then the first training items.
+ *
+ * @param firstTested the position of the first test item on this worker; training items begin at 0
+ * @param assessed how many training items the assessment sees
+ */
+public record FinalItems(TunableEncoder encoder, int firstTested, int tested, int assessed) {
+  /** The assessment sees a tenth of the training items, but at least so many. */
+  private static final int FEWEST_ASSESSED = 200;
+
+  private static final int ASSESSED_OF_A_CLASS = 15;
+
+  public static FinalItems of(TunableEncoder encoder, ItemFile items, int classes) {
+    int training = items.items(Split.TRAINING);
+    int fewest = Math.max(FEWEST_ASSESSED, ASSESSED_OF_A_CLASS * classes);
+    return new FinalItems(
+        encoder,
+        items.start(Split.TEST),
+        items.items(Split.TEST),
+        Math.min(training, Math.max(training / 10, fewest)));
+  }
+
+  public int size() {
+    return tested + assessed;
+  }
+
+  /** For a helper: the answers for consecutive indices, one after the other. */
+  public float[] answer(float[] parameters, int first, int count) {
+    encoder.setParameters(parameters);
+    FloatBuffer all = FloatBuffer.allocate(count * encoder.answerSize());
+    int[] positions =
+        IntStream.range(first, first + count)
+            .map(index -> index < tested ? firstTested + index : index - tested)
+            .toArray();
+    Stream.of(encoder.answers(positions)).forEach(all::put);
+    return all.array();
+  }
+
+  /** For the owner, whose encoder then computes only the indices that the helpers lack. */
+  public void takeFrom(IntFunction<Optional<float[]>> helpers) {
+    encoder.takeAnswersFrom(position -> indexOf(position).flatMap(helpers::apply));
+  }
+
+  private Optional<Integer> indexOf(int position) {
+    return position < assessed
+        ? Optional.of(tested + position)
+        : Optional.of(position - firstTested).filter(index -> index >= 0 && index < tested);
+  }
+}
