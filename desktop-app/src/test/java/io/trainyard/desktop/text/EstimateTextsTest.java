@@ -83,6 +83,8 @@ class EstimateTextsTest {
     assertThat(words.figure(without, null)).isEqualTo("misses most cases");
     assertThat(words.figure(with, null)).isEqualTo("finds 50 % of cases");
     assertThat(words.expectation(with)).startsWith("Finds about 5 of 10");
+    assertThat(words.brief(with)).endsWith(") without its threshold; with it, finds 50 % of cases");
+    assertThat(words.brief(without)).endsWith("); misses most cases");
   }
 
   @Test

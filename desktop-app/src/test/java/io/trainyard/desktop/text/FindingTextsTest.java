@@ -55,7 +55,7 @@ class FindingTextsTest {
           of("Genauigkeit mit Feinabstimmung 80,7 % und ohne 75,5 %.", 600, 80.7, 75.5, 0, 1);
       case FINE_TUNING_NO_BETTER ->
           of("Fehler mit Feinabstimmung 1.200 und ohne 0,42.", 600, 1200.0, 0.42, 2, 0);
-      case FINE_TUNING_UNPROVEN -> of("Die 18 zurückgehaltenen", 18);
+      case FINE_TUNING_UNPROVEN -> of("Die 18 verglichenen", 18);
       case SUMS_FALL_SHORT -> of("um 50 % zu niedrig", 50);
       case THRESHOLD_WOULD_HELP ->
           of("nur 9 der 128 Elemente der seltenen Klasse „1“", "1", 128, 9, 0.045);

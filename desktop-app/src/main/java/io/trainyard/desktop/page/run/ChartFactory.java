@@ -20,7 +20,7 @@ import javafx.scene.layout.Region;
 /** Creates the charts of a page and the buttons that control all of them. */
 public record ChartFactory(PageContext context, SharedChartSettings chartSettings) {
   private static final double MAX_SMOOTHING = 0.99;
-  private static final double NAME_WIDTH = 70;
+  private static final double NAME_WIDTH = 120;
 
   public LiveChart chart(LiveChart.Config config) {
     return new LiveChart(

@@ -35,10 +35,10 @@ class FineTuningFindingsTest {
     "400, 300, 302, FINE_TUNING_HELPED, chance could explain",
     "400, 300, 300, FINE_TUNING_NO_BETTER, 75 % with",
     "400, 300, 280, FINE_TUNING_NO_BETTER, 70 % with fine-tuning and 75 % without",
-    "40, 30, 32, FINE_TUNING_UNPROVEN, The 40 held-out",
+    "40, 30, 32, FINE_TUNING_UNPROVEN, The 40 compared",
     "40, 20, 40, FINE_TUNING_HELPED, has helped",
-    "10, 0, 10, FINE_TUNING_UNPROVEN, The 10 held-out",
-    "0, 0, 0, FINE_TUNING_UNPROVEN, The 0 held-out"
+    "10, 0, 10, FINE_TUNING_UNPROVEN, The 10 compared",
+    "0, 0, 0, FINE_TUNING_UNPROVEN, The 0 compared"
   })
   void fewItemsNeedAClearGain(int items, int frozen, int tuned, FindingCode code, String words) {
     Finding verdict =

@@ -136,9 +136,9 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
                     .map(now -> withFigures("verdict.bar.", now)))
         .map(
             figure ->
-                "; "
-                    + sentences.get(
-                        "verdict.inUse", figure, estimate.atThreshold() == null ? 0 : 1))
+                estimate.atThreshold() == null
+                    ? "; " + figure
+                    : " " + sentences.get("verdict.inUse", figure))
         .orElse("");
   }
 
