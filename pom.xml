@@ -129,8 +129,8 @@
       Without it, the JVM reserves too little room for compiled code.
     -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jit>
-    <!-- Instead of that, for tests that train: what NodeJvmTuning sets for a node's training. -->
-    <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=1000000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::*</test.simd>
+    <!-- Instead of that, for tests that train: what NodeJvmTuning sets for a node's training, but vectors keep their bounds checks. -->
+    <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=10000000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::* -XX:CompileCommand=dontinline,io.trainyard.data.threads.ComputeThreads::*</test.simd>
     <!-- JVM options that only one operating system has. -->
     <test.os/>
     <!-- Extra JVM options of a module's tests. -->
@@ -168,6 +168,8 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <!-- Otherwise the JVM generates code for each concatenation at its first use, which slows every start. -->
+            <compilerArgument>-XDstringConcat=inline</compilerArgument>
           </configuration>
         </plugin>
         <plugin>

@@ -40,7 +40,7 @@ arm_class_path() {
 
 # NAME CLASS_PATH JAVA...: the flags compile the layers early, so that most steps run as vector instructions.
 train() {
-  OMP_NUM_THREADS=1 "${@:3}" -XX:+UseSerialGC --add-modules=jdk.incubator.vector -Djava.io.tmpdir="$work" \
+  OMP_NUM_THREADS=1 "${@:3}" -XX:+UseSerialGC --add-modules=jdk.incubator.vector -Djdk.incubator.vector.VECTOR_ACCESS_OOB_CHECK=0 -Djava.io.tmpdir="$work" \
     -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet \
     '-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.01' '-XX:CompileCommand=dontinline,io.trainyard.simd.*::*' \
     '-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false' -XX:+PrintCompilation \
@@ -61,7 +61,7 @@ train x86-64 "$jars/*" java &
 train arm64 "$arm_jars" qemu-aarch64-static -cpu neoverse-n1 -L "$cache/system" "$cache/system/usr/lib/jvm/java-17-openjdk-arm64/bin/java"
 wait $!
 
-grep -aq ' 4  *io.trainyard.simd.WideTileProduct::compute' "$work/arm64.log" || fail "The wide tile was not compiled for NEON."
+grep -aq ' 4  *io.trainyard.simd.tile.WideTileProduct::compute' "$work/arm64.log" || fail "The wide tile was not compiled for NEON."
 diff "$work/x86-64.weights" "$work/arm64.weights" || fail "ARM trains other weights than x86-64."
 cat "$work/arm64.weights"
 echo "ARM trains the same weights as x86-64 ($SECONDS s)."

@@ -89,6 +89,17 @@
                   <reportNameSuffix>narrow</reportNameSuffix>
                 </configuration>
               </execution>
+              <execution>
+                <!-- And with those of AVX2, if the processor has wider ones. -->
+                <id>middle-vectors</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=32</argLine>
+                  <reportNameSuffix>middle</reportNameSuffix>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

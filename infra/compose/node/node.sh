@@ -59,12 +59,13 @@ flags=(
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"
-  -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=1000000
+  -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=10000000
   -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
   -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1
   -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002
-  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004
+  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001
   -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false
+  -XX:CompileCommand=dontinline,io.trainyard.data.threads.ComputeThreads::* -Djdk.incubator.vector.VECTOR_ACCESS_OOB_CHECK=0
   -XX:CompileCommand=dontinline,io.trainyard.simd.*::* --add-modules=jdk.incubator.vector "${vectors[@]}"
 )
 if [ "$role" = master ]; then

@@ -3,6 +3,8 @@ package io.trainyard.simd;
 import static io.trainyard.simd.Splitter.PRODUCTS_PER_COPY;
 import static io.trainyard.simd.VectorWidth.LANES;
 
+import io.trainyard.simd.tile.LeftFactor;
+import io.trainyard.simd.tile.Tile;
 import java.util.Arrays;
 
 /**
@@ -63,7 +65,7 @@ final class DenseLayer implements Layer {
   }
 
   /**
-   * The weights are the left factor, which needs no packing. So the product has a row for each
+   * The weights are the left factor, which needs no transposing. So the product has a row for each
    * unit.
    */
   @Override
@@ -93,7 +95,10 @@ final class DenseLayer implements Layer {
     for (int unit = first; unit < end; unit += BLOCK_UNITS) {
       int count = Math.min(BLOCK_UNITS, end - unit);
       packedInput.multiply(
-          readWeights(unit, count, columns), count, byUnit.from(unit, 0), columns.first > 0);
+          weightsFrom(unit * inputs + columns.first),
+          count,
+          byUnit.from(unit, 0),
+          columns.first > 0);
       if (columns.first + columns.count == inputs) {
         finishUnits(unit, count, items);
       }
@@ -178,6 +183,15 @@ final class DenseLayer implements Layer {
         gradient.accept(weight, block.row(row), 0, columns.count, true);
       }
     }
+  }
+
+  private LeftFactor weightsFrom(int weight) {
+    return (firstRow, rows, firstColumn, columns, packed) -> {
+      for (int row = 0; row < rows; row++) {
+        parameters.read(
+            weight + (firstRow + row) * inputs + firstColumn, packed, row * Tile.DEPTH, columns);
+      }
+    };
   }
 
   private Matrix.Block readWeights(int unit, int count, Columns columns) {

@@ -100,15 +100,20 @@ public final class Elementwise {
       float[] source, float[] destination, int from, int to, float scale, float offset) {
     for (int i = from; i < to; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, source, i).mul(0.5f * scale);
-      FloatVector limit = FloatVector.broadcast(FLOATS, SATURATION / 2);
-      x = x.blend(limit, limit.lt(x));
-      x = x.blend(-SATURATION / 2, x.lt(-SATURATION / 2));
       FloatVector s = x.mul(x);
       FloatVector p = s.add(378f).fma(s, FloatVector.broadcast(FLOATS, 17325f));
       p = p.fma(s, FloatVector.broadcast(FLOATS, 135135f)).mul(x);
       FloatVector q = s.mul(28f).add(3150f).fma(s, FloatVector.broadcast(FLOATS, 62370f));
       q = q.fma(s, FloatVector.broadcast(FLOATS, 135135f));
-      p.mul(q).div(p.fma(p, q.mul(q))).mul(2 * scale).add(offset).intoArray(destination, i);
+      // Limiting the result instead of the argument shortens the chain that the processor waits
+      // for.
+      p.mul(2 * scale)
+          .mul(q)
+          .div(p.fma(p, q.mul(q)))
+          .add(offset)
+          .blend(offset + scale, FloatVector.broadcast(FLOATS, SATURATION / 2).lt(x))
+          .blend(offset - scale, x.lt(-SATURATION / 2))
+          .intoArray(destination, i);
     }
   }
 }

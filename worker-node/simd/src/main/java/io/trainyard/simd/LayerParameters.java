@@ -14,6 +14,12 @@ public record LayerParameters(FloatBuffer network, int first) {
 
   /** Copies parameters, counted from the layer's first one. */
   public void read(int parameter, float[] destination, int to, int length) {
-    network.get(first + parameter, destination, to, length);
+    // For a short row, the buffer's own checks take longer than the copy.
+    if (network.hasArray()) {
+      System.arraycopy(
+          network.array(), network.arrayOffset() + first + parameter, destination, to, length);
+    } else {
+      network.get(first + parameter, destination, to, length);
+    }
   }
 }

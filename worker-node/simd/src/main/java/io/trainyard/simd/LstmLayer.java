@@ -1,5 +1,6 @@
 package io.trainyard.simd;
 
+import io.trainyard.simd.tile.Tile;
 import java.util.ArrayList;
 import java.util.List;
 

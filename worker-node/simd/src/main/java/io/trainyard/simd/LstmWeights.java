@@ -2,6 +2,7 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.LstmCell.GATES;
 
+import io.trainyard.simd.tile.Tile;
 import java.util.List;
 
 /**
@@ -81,8 +82,9 @@ final class LstmWeights {
     Matrix gradient = workspace.block.clear(sources(), count);
     for (int t = steps.size() - 1; t >= 0; t--) {
       workspace.panels.pack(steps.get(t).gates().from(0, first), items, count, Splitter.NONE);
-      workspace.transposed.transpose(steps.get(t).sources().whole(), items, sources());
-      workspace.panels.multiply(workspace.transposed.whole(), sources(), gradient.whole(), true);
+
+      workspace.panels.multiply(
+          new Transposed(steps.get(t).sources().whole()), sources(), gradient.whole(), true);
     }
     return workspace.transposed.transpose(gradient.whole(), sources(), count);
   }

@@ -1,5 +1,9 @@
 package io.trainyard.simd;
 
+import static io.trainyard.simd.VectorWidth.INDEX;
+
+import io.trainyard.simd.tile.LeftFactor;
+import io.trainyard.simd.tile.Tile;
 import java.util.Arrays;
 
 /**
@@ -66,9 +70,9 @@ public final class Matrix {
     float[] row5 = source.row(Math.min(last, first + 5));
     float[] row6 = source.row(Math.min(last, first + 6));
     float[] row7 = source.row(Math.min(last, first + 7));
-    int from = source.column();
+    int from = source.column() & INDEX;
     float[][] rows = to.matrix.rows;
-    int at = to.column + first;
+    int at = (to.column + first) & INDEX;
     for (int i = 0; i < length; i++) {
       float[] destination = rows[to.firstRow + i];
       destination[at] = row0[from + i];
@@ -87,7 +91,19 @@ public final class Matrix {
   }
 
   /** The upper left corner of a part of a matrix. */
-  record Block(Matrix matrix, int firstRow, int column) {
+  record Block(Matrix matrix, int firstRow, int column) implements LeftFactor {
+    @Override
+    public void pack(int first, int rows, int firstColumn, int columns, float[] packed) {
+      for (int row = 0; row < rows; row++) {
+        System.arraycopy(
+            matrix.rows[firstRow + first + row],
+            column + firstColumn,
+            packed,
+            row * Tile.DEPTH,
+            columns);
+      }
+    }
+
     float[] row(int row) {
       return matrix.rows[firstRow + row];
     }

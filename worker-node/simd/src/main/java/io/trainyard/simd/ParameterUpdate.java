@@ -9,6 +9,7 @@ import io.trainyard.simd.optimizer.UpdateFormula;
 import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
 import java.nio.FloatBuffer;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Applies one step of the optimizer to each piece of the gradient that it receives. Numbers in the
@@ -74,6 +75,10 @@ public final class ParameterUpdate implements GradientReceiver {
     int square = groups[group].end() + parameter;
     int inPlace = inHeap ? length - length % LANES : 0;
     if (inPlace > 0) {
+      // These arrays come from outside, and nodes do not check the bounds of vectors.
+      Objects.checkFromIndexSize(from, inPlace, gradient.length);
+      Objects.checkFromIndexSize(parameter, inPlace, parameters.limit());
+      Objects.checkFromIndexSize(hasSquares ? square : mean, inPlace, state.limit());
       Numbers live = new Numbers(parameters.array(), parameter, state.array(), mean, square);
       formula.apply(gradient, from, live, inPlace);
     }

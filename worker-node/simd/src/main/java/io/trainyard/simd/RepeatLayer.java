@@ -28,8 +28,9 @@ final class RepeatLayer implements Layer {
     output.reserve(pass.items(), outputs());
     for (int item = 0; item < pass.items(); item++) {
       float[] source = input.row(item);
+      float[] repeated = output.row(item);
       for (int i = 0; i < inputs; i++) {
-        Arrays.fill(output.row(item), i * copies, (i + 1) * copies, source[i]);
+        Arrays.fill(repeated, i * copies, (i + 1) * copies, source[i]);
       }
     }
     return output;

@@ -2,10 +2,13 @@ package io.trainyard.simd;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 
 /** Tells whether this JVM can run the classes of this package at full speed. Thread-safe. */
 public final class SimdAvailability {
-  private static final boolean AVAILABLE = hasVectorApi() && compilesVectors();
+  /** Other widths are not tested, and nodes do not check the bounds of vectors. */
+  private static final boolean AVAILABLE =
+      hasVectorApi() && compilesVectors() && List.of(4, 8, 16).contains(VectorWidth.LANES);
 
   private SimdAvailability() {}
 

@@ -2,6 +2,7 @@ package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.tile.Tile;
 import java.nio.FloatBuffer;
 import java.util.List;
 

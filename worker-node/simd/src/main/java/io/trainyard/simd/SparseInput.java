@@ -5,6 +5,7 @@ import static io.trainyard.simd.SparsePanel.WIDTH;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.Layer.Pass;
+import io.trainyard.simd.tile.Tile;
 import java.util.List;
 
 /**
@@ -96,7 +97,11 @@ final class SparseInput {
   private void computeSumsInPlace(int unit, Matrix output, int items) {
     float[] weights = parameters.network().array();
     for (int from = 0; from < inputs; from += DEPTH) {
-      byItem.multiply(items, from, weights, unit * inputs + from * WIDTH, output.from(0, unit));
+      AlignedFloats panel =
+          Workspace.ofThread()
+              .sparsePanel
+              .copy(weights, unit * inputs + from * WIDTH, Math.min(DEPTH, inputs - from));
+      byItem.multiply(items, from, panel, output.from(0, unit));
     }
   }
 
@@ -108,8 +113,9 @@ final class SparseInput {
     }
     for (int from = 0; from < inputs; from += DEPTH) {
       int depth = Math.min(DEPTH, inputs - from);
-      float[] panel = workspace.sparsePanel.packTransposed(weights.from(0, from), count, depth);
-      byItem.multiply(items, from, panel, 0, output.from(0, unit));
+      AlignedFloats panel =
+          workspace.sparsePanel.packTransposed(weights.from(0, from), count, depth);
+      byItem.multiply(items, from, panel, output.from(0, unit));
     }
   }
 
@@ -120,12 +126,8 @@ final class SparseInput {
         pass,
         (first, end) -> {
           if (order.isByInput()) {
-            receiver.accept(
-                first * inputs,
-                gradientByInput(first, error, pass.items()),
-                0,
-                WIDTH * inputs,
-                true);
+            AlignedFloats sums = gradientByInput(first, error, pass.items());
+            receiver.accept(first * inputs, sums.array, sums.origin, WIDTH * inputs, true);
             return;
           }
           Matrix gradient = gradientOf(first, end - first, error, pass.items());
@@ -136,9 +138,9 @@ final class SparseInput {
         });
   }
 
-  private float[] gradientByInput(int unit, Matrix error, int items) {
+  private AlignedFloats gradientByInput(int unit, Matrix error, int items) {
     Workspace workspace = Workspace.ofThread();
-    float[] sums = workspace.ofPanel(inputs);
+    AlignedFloats sums = workspace.ofPanel(inputs);
     for (int from = 0; from < items; from += DEPTH) {
       int depth = Math.min(DEPTH, items - from);
       byInput.multiply(
@@ -153,8 +155,8 @@ final class SparseInput {
     Matrix sums = workspace.inputsByUnits.reserve(inputs, WIDTH);
     for (int from = 0; from < items; from += DEPTH) {
       int depth = Math.min(DEPTH, items - from);
-      float[] panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
-      byInput.multiply(inputs, from, panel, 0, sums.whole());
+      AlignedFloats panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
+      byInput.multiply(inputs, from, panel, sums.whole());
     }
     return workspace.unitsByInputs.transpose(sums.whole(), inputs, count);
   }

@@ -113,7 +113,7 @@ final class SparseRows {
    * Multiplies the columns from {@code column} on with their panel. The product of the first panel
    * replaces the result; the others add to it.
    */
-  void multiply(int rows, int column, float[] panel, int origin, Block result) {
+  void multiply(int rows, int column, AlignedFloats panel, Block result) {
     int at = column / DEPTH;
     float[][] sums = result.matrix().rows();
     int first = result.firstRow();
@@ -126,7 +126,6 @@ final class SparseRows {
           bounds[at],
           bounds[at + 1],
           panel,
-          origin,
           sums[first + row],
           to,
           at > 0);
@@ -134,7 +133,7 @@ final class SparseRows {
   }
 
   /** The same for a result whose rows follow each other, as in a panel. */
-  void multiply(int rows, int column, float[] panel, float[] result) {
+  void multiply(int rows, int column, AlignedFloats panel, AlignedFloats result) {
     int at = column / DEPTH;
     for (int row = 0; row < rows; row++) {
       int[] bounds = starts[row];
@@ -144,9 +143,8 @@ final class SparseRows {
           bounds[at],
           bounds[at + 1],
           panel,
-          0,
-          result,
-          row * WIDTH,
+          result.array,
+          result.origin + row * WIDTH,
           at > 0);
     }
   }

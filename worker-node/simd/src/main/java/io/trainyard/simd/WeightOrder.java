@@ -39,7 +39,7 @@ final class WeightOrder {
 
   private void transpose(List<ParameterUpdate.Place> places, int rows, int columns) {
     for (ParameterUpdate.Place place : places) {
-      float[] copy = Workspace.ofThread().ofPanel(inputs);
+      float[] copy = Workspace.ofThread().ofPanel(inputs).array;
       for (int unit = 0; unit < units; unit += WIDTH) {
         int start = place.first() + unit * inputs;
         System.arraycopy(place.numbers(), start, copy, 0, rows * columns);

@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
+import io.trainyard.simd.tile.Tile;
 
 /**
  * The working memory of a thread, which all layers share so that it stays in the cache of its core.
@@ -20,22 +21,20 @@ final class Workspace {
   final Matrix inputsByUnits = new Matrix();
 
   final SparsePanel sparsePanel = new SparsePanel();
+  final float[] left = new float[Tile.ROWS * Tile.DEPTH];
   final Panels panels = new Panels();
   final float[] sums = new float[UPDATE_BLOCK];
   final float[] gradients = new float[UPDATE_BLOCK];
   final Numbers updated =
       new Numbers(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
 
-  private float[] ofPanel = {};
+  private final AlignedFloats ofPanel = new AlignedFloats();
 
   private Workspace() {}
 
   /** Room for this many rows of a {@link SparsePanel}. */
-  float[] ofPanel(int rows) {
-    if (ofPanel.length < rows * SparsePanel.WIDTH) {
-      ofPanel = new float[rows * SparsePanel.WIDTH];
-    }
-    return ofPanel;
+  AlignedFloats ofPanel(int rows) {
+    return ofPanel.reserve(rows * SparsePanel.WIDTH);
   }
 
   static Workspace ofThread() {

@@ -2,6 +2,7 @@ package io.trainyard.simd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.simd.tile.Tile;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class PanelsTest {
     SplittableRandom random = new SplittableRandom(1);
     Panels panels = new Panels();
     for (int i = 0; i < 60; i++) {
-      int rows = random.nextInt(1, 20);
+      int rows = random.nextInt(1, 20) + (i % 10 == 0 ? Tile.ROWS : 0);
       int depth = random.nextInt(1, 500);
       int columns = random.nextInt(1, 80);
       Matrix left = wholeNumbers(rows, depth, random);
@@ -30,7 +31,11 @@ class PanelsTest {
       Matrix twice = wholeNumbers(rows, columns, random);
 
       panels.multiply(left.whole(), rows, twice.whole(), false);
-      panels.multiply(left.whole(), rows, twice.whole(), true);
+      panels.multiply(
+          new Transposed(new Matrix().transpose(left.whole(), rows, depth).whole()),
+          rows,
+          twice.whole(),
+          true);
 
       for (int row = 0; row < rows; row++) {
         assertThat(Arrays.copyOf(twice.row(row), columns))
@@ -41,20 +46,21 @@ class PanelsTest {
 
   /** The build runs this again with NEON's 4 lanes. Each result is rounded like one plain chain. */
   @Test
-  void wideAndNarrowTilesGiveTheSameBits() {
+  void allTilesGiveTheSameBits() {
     assertThat(VectorWidth.LANES != 4 || Tile.WIDTH == 16).as("NEON has the wide tile").isTrue();
     SplittableRandom random = new SplittableRandom(2);
-    int depth = 170;
+    int rows = 4 * Tile.HEIGHT;
+    int depth = 171;
     int columns = Tile.WIDTH + Tile.NARROW;
-    Matrix left = fractions(Tile.HEIGHT, depth, random);
+    Matrix left = fractions(rows, depth, random);
     Matrix right = fractions(depth, columns, random);
-    Matrix product = new Matrix().reserve(Tile.HEIGHT, columns);
+    Matrix product = new Matrix().reserve(rows, columns);
     Panels panels = new Panels();
     panels.pack(right.whole(), depth, columns, Splitter.NONE);
 
-    panels.multiply(left.whole(), Tile.HEIGHT, product.whole(), false);
+    panels.multiply(left.whole(), rows, product.whole(), false);
 
-    for (int row = 0; row < Tile.HEIGHT; row++) {
+    for (int row = 0; row < rows; row++) {
       float[] chains = new float[columns];
       for (int i = 0; i < depth; i++) {
         for (int column = 0; column < columns; column++) {
@@ -63,6 +69,20 @@ class PanelsTest {
       }
       assertThat(product.row(row)).startsWith(chains);
     }
+  }
+
+  /** An LSTM multiplies this padding with zeros. */
+  @Test
+  void anEarlierFactorLeavesNothingInThePaddingOfAResult() {
+    Panels panels = new Panels();
+    panels.pack(wholeNumbers(4, 1, new SplittableRandom(1)).whole(), 4, Tile.NARROW, Splitter.NONE);
+    Matrix zeros = new Matrix().reserve(4, 4);
+    Matrix product = new Matrix().reserve(4, 1);
+
+    panels.pack(zeros.whole(), 4, 1, Splitter.NONE);
+    panels.multiply(zeros.whole(), 4, product.whole(), false);
+
+    assertThat(product.row(0)).containsOnly(0);
   }
 
   private static Matrix fractions(int rows, int columns, SplittableRandom random) {

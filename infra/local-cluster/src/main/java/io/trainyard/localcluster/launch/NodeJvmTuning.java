@@ -109,7 +109,8 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             // about a million calls. Vectors need it much sooner: see package io.trainyard.simd.
             "-XX:Tier4InvocationThreshold=1000000",
             "-XX:Tier4CompileThreshold=2000000",
-            "-XX:Tier4BackEdgeThreshold=1000000",
+            // Far above the others, or each method with a loop would be compiled twice.
+            "-XX:Tier4BackEdgeThreshold=10000000",
             // With these thresholds, the JVM would not yet trust the types that it has seen in the
             // Vector API when it compiles the layers, and they would stay half as fast.
             "-XX:ProfileMaturityPercentage=0",
@@ -120,10 +121,14 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
             // Only optimised code decrypts a download with the processor's AES instructions.
             "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002",
-            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.004",
+            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001",
             "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",
             "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
+            // Or a step would wait while the whole pool is compiled into its caller.
+            "-XX:CompileCommand=dontinline,io.trainyard.data.threads.ComputeThreads::*",
             "--add-modules=jdk.incubator.vector",
+            // See docs/decisions/0021-one-fast-path.md.
+            "-Djdk.incubator.vector.VECTOR_ACCESS_OOB_CHECK=0",
             "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
             "-Dorg.bytedeco.javacpp.cachedir=" + natives);
     // On the first Xeons with AVX-512, the JVM would use vectors of half the width.

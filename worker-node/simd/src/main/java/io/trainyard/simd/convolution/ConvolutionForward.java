@@ -6,7 +6,7 @@ import static io.trainyard.simd.convolution.ConvolutionShape.PATCHES_IN_WINDOW;
 import static io.trainyard.simd.convolution.ConvolutionSums.WINDOWS_AT_ONCE;
 
 import io.trainyard.simd.Matrix;
-import io.trainyard.simd.Tile;
+import io.trainyard.simd.tile.Tile;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
 

@@ -2,6 +2,7 @@ package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.convolution.ConvolutionForward.NO_WINNER;
 
+import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
 
 /**
@@ -13,6 +14,7 @@ final class ConvolutionInputError {
   private final int[] windowStarts;
   private final int[] patchStarts;
   private final PaddedFilterWeights weights;
+  private final AlignedFloats sums = new AlignedFloats();
 
   /** One list for each winner. The last takes the filters without one, which saves a condition. */
   private final WeightedPatches[] filtersOfWinner = new WeightedPatches[NO_WINNER + 1];
@@ -38,7 +40,7 @@ final class ConvolutionInputError {
    * @param winners from {@link ConvolutionForward#apply}
    */
   void apply(float[] winners, float[] outputError, float[] inputError) {
-    Arrays.fill(inputError, 0);
+    sums.clear(inputError.length);
     int filterDistance = weights.start(1);
     for (int window = 0; window < windowStarts.length; window++) {
       Arrays.fill(counts, 0);
@@ -50,8 +52,10 @@ final class ConvolutionInputError {
       }
       for (int patch = 0; patch < patchStarts.length; patch++) {
         int start = windowStarts[window] + patchStarts[patch];
-        filtersOfWinner[patch].addTo(inputError, start, weights.numbers(), counts[patch]);
+        filtersOfWinner[patch].addTo(
+            sums.array, sums.origin + start, weights.numbers(), counts[patch]);
       }
     }
+    System.arraycopy(sums.array, sums.origin, inputError, 0, inputError.length);
   }
 }

@@ -1,7 +1,7 @@
 package io.trainyard.simd.convolution;
 
 import io.trainyard.simd.Matrix;
-import io.trainyard.simd.Tile;
+import io.trainyard.simd.tile.Tile;
 
 /** Computes a convolution with its biases, for the four patches of each window. Not thread-safe. */
 sealed interface ConvolutionSums permits DirectConvolution, WinogradConvolution {

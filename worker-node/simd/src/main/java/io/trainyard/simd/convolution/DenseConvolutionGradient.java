@@ -1,8 +1,8 @@
 package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.convolution.ConvolutionShape.PATCHES_IN_WINDOW;
 import static io.trainyard.simd.convolution.ConvolutionShape.SIDE;
 
 import java.util.Arrays;
@@ -13,24 +13,28 @@ import jdk.incubator.vector.FloatVector;
  * multiplied, those that lost with zero. Not thread-safe.
  */
 final class DenseConvolutionGradient implements ConvolutionGradient {
+  /** The pixels along the side of a window's four patches. */
+  private static final int SPAN = SIDE + 1;
+
   private final ConvolutionShape shape;
-  private final int[] patchStarts;
+  private final int[] windowStarts;
 
   /** For each group of filters, the gradient of each weight, and then that of the biases. */
   private final float[][] groups;
 
-  /** The errors of one group of filters, for each patch of each window. */
-  private final float[] errors;
+  /** One channel of the input. */
+  private final float[] plane;
+
+  /** Its 4x4 pixels under each window. At constant distances, they need no bounds checks. */
+  private final float[] pixels;
 
   DenseConvolutionGradient(ConvolutionShape shape) {
     this.shape = shape;
-    int[] windows = shape.windowStarts();
-    int[] inWindow = shape.patchStarts();
-    this.patchStarts = new int[windows.length * PATCHES_IN_WINDOW];
-    Arrays.setAll(
-        patchStarts, i -> windows[i / PATCHES_IN_WINDOW] + inWindow[i % PATCHES_IN_WINDOW]);
+    this.windowStarts =
+        Arrays.stream(shape.windowStarts()).map(start -> start / shape.channels()).toArray();
     this.groups = new float[(shape.filters() - 1) / LANES + 1][(shape.weights() + 1) * LANES];
-    this.errors = new float[patchStarts.length * LANES];
+    this.plane = new float[shape.height() * shape.width() + LANES];
+    this.pixels = new float[shape.windows() * SPAN * SPAN + LANES];
   }
 
   @Override
@@ -40,38 +44,53 @@ final class DenseConvolutionGradient implements ConvolutionGradient {
 
   @Override
   public void add(float[] input, float[] winners, float[] outputError) {
-    for (int group = 0; group < groups.length; group++) {
-      spreadErrors(winners, outputError, group);
-      for (int channel = 0; channel < shape.channels(); channel++) {
-        addChannel(input, channel, groups[group]);
+    for (int channel = 0; channel < shape.channels(); channel++) {
+      takeChannel(input, channel);
+      gatherWindows();
+      for (int group = 0; group < groups.length; group++) {
+        addChannel(winners, outputError, group * LANES, channel, groups[group]);
       }
     }
-  }
-
-  /** Gives each window's error to its winner, and adds it to the gradient of the biases. */
-  private void spreadErrors(float[] winners, float[] outputError, int group) {
-    FloatVector zero = FloatVector.zero(FLOATS);
-    FloatVector biases = zero;
-    int step = PATCHES_IN_WINDOW * LANES;
-    int filters = shape.filters();
-    int biasesAt = shape.weights() * LANES;
-    for (int to = 0, i = group * LANES; to < errors.length; to += step, i += filters) {
-      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
-      FloatVector error = FloatVector.fromArray(FLOATS, outputError, i);
-      zero.blend(error, winner.eq(0)).intoArray(errors, to);
-      zero.blend(error, winner.eq(1)).intoArray(errors, to + LANES);
-      zero.blend(error, winner.eq(2)).intoArray(errors, to + 2 * LANES);
-      zero.blend(error, winner.eq(3)).intoArray(errors, to + 3 * LANES);
-      biases = biases.add(zero.blend(error, winner.lt(ConvolutionForward.NO_WINNER)));
+    for (int group = 0; group < groups.length; group++) {
+      addBiases(winners, outputError, group);
     }
-    FloatVector.fromArray(FLOATS, groups[group], biasesAt)
-        .add(biases)
-        .intoArray(groups[group], biasesAt);
   }
 
-  private void addChannel(float[] input, int channel, float[] group) {
-    int right = shape.channels();
-    int down = shape.inputRow();
+  private void takeChannel(float[] input, int channel) {
+    int channels = shape.channels();
+    for (int i = 0; i < plane.length - LANES; i++) {
+      plane[i] = input[i * channels + channel];
+    }
+  }
+
+  /** What a vector writes beyond a row of four pixels is overwritten by the next one. */
+  private void gatherWindows() {
+    int down = shape.width();
+    for (int row = 0; row < windowStarts.length * SPAN; row++) {
+      FloatVector.fromArray(FLOATS, plane, windowStarts[row / SPAN] + row % SPAN * down)
+          .intoArray(pixels, row * SPAN);
+    }
+  }
+
+  private void addBiases(float[] winners, float[] outputError, int group) {
+    int filters = shape.filters();
+    int to = shape.weights() * LANES;
+    FloatVector sum = FloatVector.zero(FLOATS);
+    for (int window = 0, i = group * LANES; window < windowStarts.length; window++, i += filters) {
+      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
+      sum =
+          sum.add(
+              FloatVector.fromArray(FLOATS, outputError, i)
+                  .blend(0f, winner.eq(ConvolutionForward.NO_WINNER)));
+    }
+    FloatVector.fromArray(FLOATS, groups[group], to).add(sum).intoArray(groups[group], to);
+  }
+
+  private void addChannel(
+      float[] winners, float[] outputError, int filter, int channel, float[] group) {
+    int filters = shape.filters();
+    int end = (pixels.length - LANES) & INDEX;
+    FloatVector zero = FloatVector.zero(FLOATS);
     int to = channel * SIDE * SIDE * LANES;
     FloatVector a0 = FloatVector.fromArray(FLOATS, group, to);
     FloatVector b0 = FloatVector.fromArray(FLOATS, group, to + LANES);
@@ -82,20 +101,49 @@ final class DenseConvolutionGradient implements ConvolutionGradient {
     FloatVector a2 = FloatVector.fromArray(FLOATS, group, to + 6 * LANES);
     FloatVector b2 = FloatVector.fromArray(FLOATS, group, to + 7 * LANES);
     FloatVector c2 = FloatVector.fromArray(FLOATS, group, to + 8 * LANES);
-    for (int i = 0; i < patchStarts.length; i++) {
-      FloatVector error = FloatVector.fromArray(FLOATS, errors, i * LANES);
-      int at = patchStarts[i] + channel;
-      a0 = FloatVector.broadcast(FLOATS, input[at]).fma(error, a0);
-      b0 = FloatVector.broadcast(FLOATS, input[at + right]).fma(error, b0);
-      c0 = FloatVector.broadcast(FLOATS, input[at + 2 * right]).fma(error, c0);
-      at += down;
-      a1 = FloatVector.broadcast(FLOATS, input[at]).fma(error, a1);
-      b1 = FloatVector.broadcast(FLOATS, input[at + right]).fma(error, b1);
-      c1 = FloatVector.broadcast(FLOATS, input[at + 2 * right]).fma(error, c1);
-      at += down;
-      a2 = FloatVector.broadcast(FLOATS, input[at]).fma(error, a2);
-      b2 = FloatVector.broadcast(FLOATS, input[at + right]).fma(error, b2);
-      c2 = FloatVector.broadcast(FLOATS, input[at + 2 * right]).fma(error, c2);
+    for (int at = 0, i = filter; at < end; at += SPAN * SPAN, i += filters) {
+      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
+      FloatVector ofWindow = FloatVector.fromArray(FLOATS, outputError, i);
+      FloatVector error = zero.blend(ofWindow, winner.eq(0));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(1));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 3]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(2));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 12]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(3));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 15]).fma(error, c2);
     }
     a0.intoArray(group, to);
     b0.intoArray(group, to + LANES);

@@ -4,7 +4,7 @@ import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.Matrix;
-import io.trainyard.simd.Tile;
+import io.trainyard.simd.tile.Tile;
 import java.util.stream.IntStream;
 import jdk.incubator.vector.FloatVector;
 

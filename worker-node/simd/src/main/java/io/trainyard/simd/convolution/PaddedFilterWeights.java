@@ -3,13 +3,16 @@ package io.trainyard.simd.convolution;
 import static io.trainyard.simd.convolution.ConvolutionShape.SIDE;
 import static io.trainyard.simd.convolution.WeightedPatches.STRIP;
 
+import io.trainyard.simd.AlignedFloats;
+
 /**
  * A number for each weight of a convolution, with those of each filter ordered like a patch of the
  * input. Rows are filled up to whole strips of {@link WeightedPatches}. Not thread-safe.
  */
 final class PaddedFilterWeights {
   private final int row;
-  private final float[] numbers;
+  private final int length;
+  private final AlignedFloats numbers = new AlignedFloats();
 
   /** For each weight in the order of the parameters, its index in {@link #numbers}. */
   private final int[] indexes;
@@ -18,7 +21,7 @@ final class PaddedFilterWeights {
 
   PaddedFilterWeights(ConvolutionShape shape) {
     this.row = ((shape.patchRow() - 1) / STRIP + 1) * STRIP;
-    this.numbers = new float[shape.filters() * SIDE * row];
+    this.length = shape.filters() * SIDE * row;
     this.indexes = new int[shape.filters() * shape.weights()];
     this.firstWeight = shape.firstWeight(0);
     int[] order = shape.weightOrder();
@@ -35,8 +38,11 @@ final class PaddedFilterWeights {
     return row;
   }
 
-  /** The live array. */
-  float[] numbers() {
+  void clear() {
+    numbers.clear(length);
+  }
+
+  AlignedFloats numbers() {
     return numbers;
   }
 
@@ -46,15 +52,16 @@ final class PaddedFilterWeights {
 
   /** Takes the weights from the convolution's parameters, which start at an index. */
   void copyFrom(float[] parameters, int from) {
+    clear();
     for (int i = 0; i < indexes.length; i++) {
-      numbers[indexes[i]] = parameters[from + firstWeight + i];
+      numbers.array[numbers.origin + indexes[i]] = parameters[from + firstWeight + i];
     }
   }
 
   /** The opposite of {@link #copyFrom}. */
   void copyTo(float[] parameters, int to) {
     for (int i = 0; i < indexes.length; i++) {
-      parameters[to + firstWeight + i] = numbers[indexes[i]];
+      parameters[to + firstWeight + i] = numbers.array[numbers.origin + indexes[i]];
     }
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.convolution.ConvolutionForward.NO_WINNER;
 
+import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
 
 /**
@@ -16,6 +17,7 @@ final class SparseConvolutionGradient implements ConvolutionGradient {
   private final PaddedFilterWeights weightGradient;
   private final float[] biasGradient;
   private final WeightedPatches winningPatches;
+  private final AlignedFloats picture = new AlignedFloats();
 
   SparseConvolutionGradient(ConvolutionShape shape) {
     this.shape = shape;
@@ -29,25 +31,32 @@ final class SparseConvolutionGradient implements ConvolutionGradient {
 
   @Override
   public void clear() {
-    Arrays.fill(weightGradient.numbers(), 0);
+    weightGradient.clear();
     Arrays.fill(biasGradient, 0);
   }
 
   @Override
   public void add(float[] input, float[] winners, float[] outputError) {
     int filters = shape.filters();
+    AlignedFloats sums = weightGradient.numbers();
+    picture.copy(input, 0, input.length);
     for (int filter = 0; filter < filters; filter++) {
-      int count = 0;
-      for (int window = 0, i = filter; window < windowStarts.length; window++, i += filters) {
-        int winner = (int) winners[i];
-        winningPatches.starts[count] = windowStarts[window] + patchStarts[winner];
-        winningPatches.factors[count] = outputError[i];
-        // Counts it unless it is NO_WINNER. The processor could not predict a condition.
-        count += (winner - NO_WINNER) >>> 31;
-      }
+      int count = listWinners(winners, outputError, filter, filters);
       biasGradient[filter] += winningPatches.sumOfFactors(count);
-      winningPatches.addTo(weightGradient.numbers(), weightGradient.start(filter), input, count);
+      winningPatches.addTo(sums.array, sums.origin + weightGradient.start(filter), picture, count);
     }
+  }
+
+  private int listWinners(float[] winners, float[] outputError, int filter, int filters) {
+    int count = 0;
+    for (int window = 0, i = filter; window < windowStarts.length; window++, i += filters) {
+      int winner = (int) winners[i];
+      winningPatches.starts[count] = windowStarts[window] + patchStarts[winner];
+      winningPatches.factors[count] = outputError[i];
+      // Counts it unless it is NO_WINNER. The processor could not predict a condition.
+      count += (winner - NO_WINNER) >>> 31;
+    }
+    return count;
   }
 
   @Override

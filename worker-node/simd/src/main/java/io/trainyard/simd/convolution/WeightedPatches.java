@@ -1,8 +1,10 @@
 package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
 import static io.trainyard.simd.VectorWidth.LANES;
 
+import io.trainyard.simd.AlignedFloats;
 import jdk.incubator.vector.FloatVector;
 
 /**
@@ -43,13 +45,13 @@ final class WeightedPatches {
   }
 
   /** Adds the weighted sum of the first patches of the list to the patch at an index. */
-  void addTo(float[] destination, int at, float[] source, int count) {
+  void addTo(float[] destination, int at, AlignedFloats source, int count) {
     for (int column = 0; count > 0 && column < columns; column += STRIP) {
-      addStrip(destination, at + column, source, column, count);
+      addStrip(destination, at + column, source.array, source.origin + column, count);
     }
   }
 
-  private void addStrip(float[] destination, int at, float[] source, int column, int count) {
+  private void addStrip(float[] destination, int to, float[] source, int column, int count) {
     FloatVector a0 = FloatVector.zero(FLOATS);
     FloatVector b0 = a0;
     FloatVector c0 = a0;
@@ -61,21 +63,22 @@ final class WeightedPatches {
     FloatVector c2 = a0;
     for (int i = 0; i < count; i++) {
       FloatVector factor = FloatVector.broadcast(FLOATS, factors[i]);
-      int from = starts[i] + column;
+      int from = (starts[i] + column) & INDEX;
       a0 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a0);
       b0 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b0);
       c0 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c0);
-      from += sourceRow;
+      from = (from + sourceRow) & INDEX;
       a1 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a1);
       b1 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b1);
       c1 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c1);
-      from += sourceRow;
+      from = (from + sourceRow) & INDEX;
       a2 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a2);
       b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
       c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
     }
-    int second = at + destinationRow;
-    int third = second + destinationRow;
+    int at = to & INDEX;
+    int second = (at + destinationRow) & INDEX;
+    int third = (second + destinationRow) & INDEX;
     FloatVector.fromArray(FLOATS, destination, at).add(a0).intoArray(destination, at);
     FloatVector.fromArray(FLOATS, destination, at + LANES)
         .add(b0)

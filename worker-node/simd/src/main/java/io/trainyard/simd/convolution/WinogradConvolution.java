@@ -8,7 +8,8 @@ import io.trainyard.simd.Elementwise;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.Panels;
 import io.trainyard.simd.Splitter;
-import io.trainyard.simd.Tile;
+import io.trainyard.simd.tile.LeftFactor;
+import io.trainyard.simd.tile.Tile;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
@@ -25,16 +26,22 @@ final class WinogradConvolution implements ConvolutionSums {
     {1, 0, 0}, {0.5f, 0.5f, 0.5f}, {0.5f, -0.5f, 0.5f}, {0, 0, 1}
   };
 
+  /** Each of four points is one pixel of a row or column, plus or minus another. */
+  private static final int[] ONE = {0, 1, 2, 1};
+
+  private static final int[] OTHER = {2, 2, 1, 3};
+  private static final float[] SIGN = {-1, 1, -1, -1};
+
   private final int channels;
   private final int filters;
   private final int down;
   private final int[] windowStarts;
   private final Panels[] weights = new Panels[POINTS * POINTS];
 
-  // A row for each window, in which the 16 points follow each other at these distances.
-  private final Matrix pixels = new Matrix();
+  // A row for each window, in which the 16 points follow each other at this distance.
+
   private final Matrix products = new Matrix();
-  private final int pixelStep;
+
   private final int productStep;
 
   private float[] biases = {};
@@ -44,10 +51,10 @@ final class WinogradConvolution implements ConvolutionSums {
     this.filters = shape.filters();
     this.down = shape.inputRow();
     this.windowStarts = shape.windowStarts();
-    this.pixelStep = Matrix.roundUp(channels, LANES);
+
     this.productStep = Matrix.roundUp(filters, Tile.NARROW);
     Arrays.setAll(weights, point -> new Panels());
-    pixels.reserve(WINDOWS_AT_ONCE, weights.length * pixelStep);
+
     products.reserve(WINDOWS_AT_ONCE, weights.length * productStep);
   }
 
@@ -71,18 +78,9 @@ final class WinogradConvolution implements ConvolutionSums {
 
   @Override
   public void compute(float[] input, int firstWindow, int windows, float[][] sums) {
-    for (int window = 0; window < windows; window++) {
-      int start = windowStarts[firstWindow + window];
-      int step = POINTS * pixelStep;
-      float[] row = pixels.row(window);
-      transformPixels(input, start, start + 2 * down, -1, row, 0);
-      transformPixels(input, start + down, start + 2 * down, 1, row, step);
-      transformPixels(input, start + 2 * down, start + down, -1, row, 2 * step);
-      transformPixels(input, start + down, start + 3 * down, -1, row, 3 * step);
-    }
     for (int point = 0; point < weights.length; point++) {
       weights[point].multiply(
-          pixels.from(0, point * pixelStep), windows, products.from(0, point * productStep), false);
+          pixels(input, firstWindow, point), windows, products.from(0, point * productStep), false);
     }
     for (int window = 0; window < windows; window++) {
       float[] row = products.row(window);
@@ -91,22 +89,31 @@ final class WinogradConvolution implements ConvolutionSums {
     }
   }
 
-  /** Makes a row of four points from one row of pixels plus or minus another. */
-  private void transformPixels(float[] input, int one, int other, float sign, float[] row, int to) {
-    FloatVector factor = FloatVector.broadcast(FLOATS, sign);
-    for (int i = 0; i < channels; i += LANES) {
-      FloatVector a = FloatVector.fromArray(FLOATS, input, other + i);
-      FloatVector b = FloatVector.fromArray(FLOATS, input, other + channels + i);
-      FloatVector c = FloatVector.fromArray(FLOATS, input, other + 2 * channels + i);
-      FloatVector d = FloatVector.fromArray(FLOATS, input, other + 3 * channels + i);
-      a = a.fma(factor, FloatVector.fromArray(FLOATS, input, one + i));
-      b = b.fma(factor, FloatVector.fromArray(FLOATS, input, one + channels + i));
-      c = c.fma(factor, FloatVector.fromArray(FLOATS, input, one + 2 * channels + i));
-      d = d.fma(factor, FloatVector.fromArray(FLOATS, input, one + 3 * channels + i));
-      a.sub(c).intoArray(row, to + i);
-      b.add(c).intoArray(row, to + pixelStep + i);
-      c.sub(b).intoArray(row, to + 2 * pixelStep + i);
-      b.sub(d).intoArray(row, to + 3 * pixelStep + i);
+  /**
+   * One point of the transformed pixels, with a row for each window and a column for each channel.
+   */
+  private LeftFactor pixels(float[] input, int firstWindow, int point) {
+    return (firstRow, rows, firstColumn, columns, packed) -> {
+      for (int i = 0; i < columns; i += LANES) {
+        transformPixels(input, firstColumn + i, point, firstWindow + firstRow, rows, packed, i);
+      }
+    };
+  }
+
+  private void transformPixels(
+      float[] input, int channel, int point, int firstWindow, int windows, float[] packed, int to) {
+    int first = ONE[point / POINTS] * down + ONE[point % POINTS] * channels + channel;
+    int otherRow = (OTHER[point / POINTS] - ONE[point / POINTS]) * down;
+    int otherColumn = (OTHER[point % POINTS] - ONE[point % POINTS]) * channels;
+    FloatVector ofRow = FloatVector.broadcast(FLOATS, SIGN[point / POINTS]);
+    FloatVector ofColumn = FloatVector.broadcast(FLOATS, SIGN[point % POINTS]);
+    for (int i = 0; i < windows; i++) {
+      int at = windowStarts[firstWindow + i] + first;
+      FloatVector a = FloatVector.fromArray(FLOATS, input, at + otherRow);
+      FloatVector b = FloatVector.fromArray(FLOATS, input, at + otherRow + otherColumn);
+      a = a.fma(ofRow, FloatVector.fromArray(FLOATS, input, at));
+      b = b.fma(ofRow, FloatVector.fromArray(FLOATS, input, at + otherColumn));
+      b.fma(ofColumn, a).intoArray(packed, to + i * Tile.DEPTH);
     }
   }
 

@@ -1,77 +1,100 @@
-package io.trainyard.simd;
+package io.trainyard.simd.tile;
 
-import static io.trainyard.simd.Tile.WIDTH;
-import static io.trainyard.simd.Tile.ZEROS;
 import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
 import static io.trainyard.simd.VectorWidth.LANES;
+import static io.trainyard.simd.tile.Tile.DEPTH;
+import static io.trainyard.simd.tile.Tile.WIDTH;
 
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for a {@link Tile} that is four vectors wide. Its sums and factors fill 24 of
- * the 32 registers of AVX-512 or NEON.
+ * The innermost loop for six rows of four vectors. It fits into 32 registers only where the
+ * compiler loads the factor of each row just in time, as it does for x86.
  */
-final class WideTileProduct {
-  private WideTileProduct() {}
+final class TallTileProduct {
+  private TallTileProduct() {}
 
-  static void compute(Tile tile, int row, float[] panel, int depth) {
-    int from = tile.leftColumn;
-    int column = tile.resultColumn;
-    int start = tile.adds ? column : 0;
-    float[] left0 = tile.left[tile.leftRow + row];
-    float[] left1 = tile.left[tile.leftRow + row + 1];
-    float[] left2 = tile.left[tile.leftRow + row + 2];
-    float[] left3 = tile.left[tile.leftRow + row + 3];
+  static void compute(Tile tile, int row) {
+    float[] panel = tile.panels;
+    int at = tile.panelStart & INDEX;
+    int depth = tile.depth & Tile.DEPTH_MASK;
+    float[] left = tile.left;
+    int from = (row * DEPTH) & INDEX;
+    int column = tile.resultColumn & INDEX;
     float[] result0 = tile.result[tile.resultRow + row];
     float[] result1 = tile.result[tile.resultRow + row + 1];
     float[] result2 = tile.result[tile.resultRow + row + 2];
     float[] result3 = tile.result[tile.resultRow + row + 3];
-    float[] sums = tile.adds ? result0 : ZEROS;
+    float[] result4 = tile.result[tile.resultRow + row + 4];
+    float[] result5 = tile.result[tile.resultRow + row + 5];
+    int start = tile.resultColumn & tile.adding & INDEX;
+    int startRow = (tile.resultRow + row) & tile.adding;
+    float[] sums = tile.addends[startRow];
     FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b0 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c0 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d0 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
-    sums = tile.adds ? result1 : ZEROS;
+    sums = tile.addends[startRow + 1];
     FloatVector a1 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b1 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c1 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d1 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
-    sums = tile.adds ? result2 : ZEROS;
+    sums = tile.addends[startRow + 2];
     FloatVector a2 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b2 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c2 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d2 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
-    sums = tile.adds ? result3 : ZEROS;
+    sums = tile.addends[startRow + 3];
     FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c3 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d3 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
-    for (int i = 0; i < depth; i++) {
-      int at = i * WIDTH;
+    sums = tile.addends[startRow + 4];
+    FloatVector a4 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b4 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c4 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d4 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.addends[startRow + 5];
+    FloatVector a5 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b5 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c5 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d5 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    for (int i = 0; i < depth; i++, at = (at + WIDTH) & INDEX) {
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
       FloatVector c = FloatVector.fromArray(FLOATS, panel, at + 2 * LANES);
       FloatVector d = FloatVector.fromArray(FLOATS, panel, at + 3 * LANES);
-      FloatVector x = FloatVector.broadcast(FLOATS, left0[from + i]);
+      FloatVector x = FloatVector.broadcast(FLOATS, left[from + i]);
       a0 = x.fma(a, a0);
       b0 = x.fma(b, b0);
       c0 = x.fma(c, c0);
       d0 = x.fma(d, d0);
-      x = FloatVector.broadcast(FLOATS, left1[from + i]);
+      x = FloatVector.broadcast(FLOATS, left[from + i + DEPTH]);
       a1 = x.fma(a, a1);
       b1 = x.fma(b, b1);
       c1 = x.fma(c, c1);
       d1 = x.fma(d, d1);
-      x = FloatVector.broadcast(FLOATS, left2[from + i]);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 2 * DEPTH]);
       a2 = x.fma(a, a2);
       b2 = x.fma(b, b2);
       c2 = x.fma(c, c2);
       d2 = x.fma(d, d2);
-      x = FloatVector.broadcast(FLOATS, left3[from + i]);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 3 * DEPTH]);
       a3 = x.fma(a, a3);
       b3 = x.fma(b, b3);
       c3 = x.fma(c, c3);
       d3 = x.fma(d, d3);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 4 * DEPTH]);
+      a4 = x.fma(a, a4);
+      b4 = x.fma(b, b4);
+      c4 = x.fma(c, c4);
+      d4 = x.fma(d, d4);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 5 * DEPTH]);
+      a5 = x.fma(a, a5);
+      b5 = x.fma(b, b5);
+      c5 = x.fma(c, c5);
+      d5 = x.fma(d, d5);
     }
     a0.intoArray(result0, column);
     b0.intoArray(result0, column + LANES);
@@ -89,5 +112,13 @@ final class WideTileProduct {
     b3.intoArray(result3, column + LANES);
     c3.intoArray(result3, column + 2 * LANES);
     d3.intoArray(result3, column + 3 * LANES);
+    a4.intoArray(result4, column);
+    b4.intoArray(result4, column + LANES);
+    c4.intoArray(result4, column + 2 * LANES);
+    d4.intoArray(result4, column + 3 * LANES);
+    a5.intoArray(result5, column);
+    b5.intoArray(result5, column + LANES);
+    c5.intoArray(result5, column + 2 * LANES);
+    d5.intoArray(result5, column + 3 * LANES);
   }
 }

@@ -1,0 +1,44 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.VectorWidth.INDEX;
+
+import io.trainyard.simd.tile.LeftFactor;
+import io.trainyard.simd.tile.Tile;
+
+/** The transpose of a block, as a left factor. */
+record Transposed(Matrix.Block block) implements LeftFactor {
+  @Override
+  public void pack(int firstRow, int rows, int firstColumn, int columns, float[] packed) {
+    Matrix.Block part =
+        block.matrix().from(block.firstRow() + firstColumn, block.column() + firstRow);
+    write(part, columns, rows, packed, 0, Tile.DEPTH);
+  }
+
+  /**
+   * Writes the transpose of a block of this size into an array, four of its rows at a time. Beyond
+   * the last row, it repeats that one.
+   *
+   * @param distance between two rows in the array
+   */
+  static void write(
+      Matrix.Block source, int rows, int columns, float[] array, int to, int distance) {
+    for (int row = 0; row < rows; row += 4) {
+      writeFour(source, row, rows - 1, columns, array, to + row, distance);
+    }
+  }
+
+  private static void writeFour(
+      Matrix.Block source, int row, int last, int length, float[] array, int to, int distance) {
+    float[] row0 = source.row(row);
+    float[] row1 = source.row(Math.min(last, row + 1));
+    float[] row2 = source.row(Math.min(last, row + 2));
+    float[] row3 = source.row(Math.min(last, row + 3));
+    int from = source.column();
+    for (int i = from, at = to & INDEX; i < from + length; i++, at = (at + distance) & INDEX) {
+      array[at] = row0[i];
+      array[at + 1] = row1[i];
+      array[at + 2] = row2[i];
+      array[at + 3] = row3[i];
+    }
+  }
+}

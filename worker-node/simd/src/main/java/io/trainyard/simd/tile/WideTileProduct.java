@@ -1,0 +1,94 @@
+package io.trainyard.simd.tile;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.LANES;
+import static io.trainyard.simd.tile.Tile.DEPTH;
+import static io.trainyard.simd.tile.Tile.WIDTH;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * The innermost loop for a {@link Tile} that is four vectors wide. Its sums and factors fill 24 of
+ * the 32 registers of AVX-512 or NEON.
+ */
+final class WideTileProduct {
+  private WideTileProduct() {}
+
+  static void compute(Tile tile, int row) {
+    float[] panel = tile.panels;
+    int at = tile.panelStart & INDEX;
+    int depth = tile.depth & Tile.DEPTH_MASK;
+    float[] left = tile.left;
+    int from = (row * DEPTH) & INDEX;
+    int column = tile.resultColumn & INDEX;
+    float[] result0 = tile.result[tile.resultRow + row];
+    float[] result1 = tile.result[tile.resultRow + row + 1];
+    float[] result2 = tile.result[tile.resultRow + row + 2];
+    float[] result3 = tile.result[tile.resultRow + row + 3];
+    int start = tile.resultColumn & tile.adding & INDEX;
+    int startRow = (tile.resultRow + row) & tile.adding;
+    float[] sums = tile.addends[startRow];
+    FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b0 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c0 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d0 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.addends[startRow + 1];
+    FloatVector a1 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b1 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c1 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d1 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.addends[startRow + 2];
+    FloatVector a2 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b2 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c2 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d2 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.addends[startRow + 3];
+    FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c3 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d3 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    for (int i = 0; i < depth; i++, at = (at + WIDTH) & INDEX) {
+      FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
+      FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
+      FloatVector c = FloatVector.fromArray(FLOATS, panel, at + 2 * LANES);
+      FloatVector d = FloatVector.fromArray(FLOATS, panel, at + 3 * LANES);
+      FloatVector x = FloatVector.broadcast(FLOATS, left[from + i]);
+      a0 = x.fma(a, a0);
+      b0 = x.fma(b, b0);
+      c0 = x.fma(c, c0);
+      d0 = x.fma(d, d0);
+      x = FloatVector.broadcast(FLOATS, left[from + i + DEPTH]);
+      a1 = x.fma(a, a1);
+      b1 = x.fma(b, b1);
+      c1 = x.fma(c, c1);
+      d1 = x.fma(d, d1);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 2 * DEPTH]);
+      a2 = x.fma(a, a2);
+      b2 = x.fma(b, b2);
+      c2 = x.fma(c, c2);
+      d2 = x.fma(d, d2);
+      x = FloatVector.broadcast(FLOATS, left[from + i + 3 * DEPTH]);
+      a3 = x.fma(a, a3);
+      b3 = x.fma(b, b3);
+      c3 = x.fma(c, c3);
+      d3 = x.fma(d, d3);
+    }
+    a0.intoArray(result0, column);
+    b0.intoArray(result0, column + LANES);
+    c0.intoArray(result0, column + 2 * LANES);
+    d0.intoArray(result0, column + 3 * LANES);
+    a1.intoArray(result1, column);
+    b1.intoArray(result1, column + LANES);
+    c1.intoArray(result1, column + 2 * LANES);
+    d1.intoArray(result1, column + 3 * LANES);
+    a2.intoArray(result2, column);
+    b2.intoArray(result2, column + LANES);
+    c2.intoArray(result2, column + 2 * LANES);
+    d2.intoArray(result2, column + 3 * LANES);
+    a3.intoArray(result3, column);
+    b3.intoArray(result3, column + LANES);
+    c3.intoArray(result3, column + 2 * LANES);
+    d3.intoArray(result3, column + 3 * LANES);
+  }
+}

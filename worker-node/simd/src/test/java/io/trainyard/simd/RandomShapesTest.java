@@ -1,0 +1,155 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsException;
+
+import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.nio.FloatBuffer;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Nodes do not check the bounds of vectors. This JVM does, for each width in the build. */
+class RandomShapesTest {
+  private static final int NETWORKS = Integer.getInteger("test.networks", 12);
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  @Test
+  void thisJvmChecksBounds() {
+    assertThatIndexOutOfBoundsException()
+        .isThrownBy(() -> Elementwise.add(new float[1], new float[64], 0, 1));
+  }
+
+  @Test
+  void denseLayers() {
+    for (int i = 0; i < NETWORKS; i++) {
+      int inputs = size(1100);
+      int units = size(330);
+      int last = size(200);
+      check(
+          List.of(inputs),
+          (inputs + 1) * units + (units + 1) * last,
+          layers -> {
+            layers.addDense(units, true);
+            layers.addDense(last, false);
+          });
+    }
+  }
+
+  @Test
+  void layersOfTables() {
+    for (int i = 0; i < NETWORKS; i++) {
+      int inputs = size(70);
+      int copies = size(8);
+      int units = size(200);
+      check(
+          List.of(inputs),
+          2 * inputs * copies + (inputs * copies + 1) * units,
+          layers -> {
+            layers.addCopies(copies);
+            layers.addScales(false);
+            layers.addActivation(SmoothActivation.TANH);
+            layers.addDropout(0.5);
+            layers.addDense(units, false);
+            layers.addActivation(SmoothActivation.SELU);
+          });
+    }
+  }
+
+  @Test
+  void layersOfSequences() {
+    for (int i = 0; i < NETWORKS; i++) {
+      int channels = size(40);
+      int filters = size(70);
+      int units = size(170);
+      check(
+          List.of(channels, 2 + size(4)),
+          (3 * channels + 1) * filters + 4 * units * (filters + units + 1),
+          layers -> {
+            layers.addTimeConvolution(filters, 3, 2);
+            layers.addLstm(units, false);
+            layers.addMaximumOverTime();
+          });
+      check(
+          List.of(channels, size(5)),
+          4 * units * (channels + units + 1),
+          layers -> layers.addLstm(units, true));
+    }
+  }
+
+  @Test
+  void convolutions() {
+    for (int i = 0; i < NETWORKS; i++) {
+      int channels = size(12);
+      int first = size(170);
+      int second = size(70);
+      check(
+          List.of(channels, 9 + size(9), 9 + size(9)),
+          (9 * channels + 1) * first + (9 * first + 1) * second,
+          layers -> layers.addConvolutions(List.of(first, second)));
+    }
+  }
+
+  /** Half of the sizes lie at the edge of a vector or a panel. */
+  private int size(int most) {
+    int any = random.nextInt(1, most + 1);
+    int edge = Matrix.roundUp(any, 4 << random.nextInt(5)) + random.nextInt(-1, 2);
+    return random.nextBoolean() && edge <= most ? edge : any;
+  }
+
+  private void check(List<Integer> item, int parameters, Consumer<SimdNetworkBuilder> layers) {
+    int inputs = item.stream().reduce(1, Math::multiplyExact);
+    float[] start = numbers(parameters, 1);
+    List<float[]> batches =
+        List.of(
+            numbers(size(9) * inputs, 1),
+            numbers(size(140) * inputs, 0.1),
+            numbers(size(40) * inputs, 1));
+    List<float[]> results = List.of(start.clone(), start.clone());
+    for (int i = 0; i < 2; i++) {
+      SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(results.get(i)), item);
+      layers.accept(builder);
+      SimdNetwork network = builder.build(new SimdNetworkTest.Backwards(1 + i * size(8)));
+      // On a new thread, because the working memory of a larger network would hide a fault.
+      CompletableFuture.runAsync(
+              () -> learn(network, parameters, batches, inputs), task -> new Thread(task).start())
+          .join();
+    }
+    assertThat(results.get(1))
+        .as("on several threads, for %s", item)
+        .isEqualTo(results.get(0))
+        .isNotEqualTo(start)
+        .doesNotContain(Float.NaN);
+  }
+
+  private static void learn(
+      SimdNetwork network, int parameters, List<float[]> batches, int inputs) {
+    LearningMemory memory =
+        new LearningMemory(FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
+    OptimizerStep step =
+        new OptimizerStep(
+            new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1),
+            1e-3,
+            0,
+            0,
+            0.1,
+            List.of(new OptimizerStep.Group(0, parameters, 1)));
+    for (float[] batch : batches) {
+      assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
+      network.learn(
+          batch, batch.length / inputs, 1, (item, output) -> output[0] -= 1, step, memory);
+    }
+    network.restoreOrder();
+  }
+
+  private float[] numbers(int length, double density) {
+    float[] numbers = new float[length];
+    for (int i = 0; i < length; i++) {
+      numbers[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
+    }
+    return numbers;
+  }
+}
