@@ -1,7 +1,10 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Clock;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * with the process.
  */
 public final class OnDemandWorker {
-  private static final Logger LOG = LoggerFactory.getLogger(OnDemandWorker.class);
+
   private static final int INTERVAL_MILLIS = 200;
 
   private OnDemandWorker() {}
@@ -31,11 +34,25 @@ public final class OnDemandWorker {
     if (atOnce) {
       cluster.workers().addOnDemand();
     }
-    WorkerDemand demand = new WorkerDemand(config.folder().demandFile(), Clock.systemUTC(), atOnce);
+    WorkerDemand demand =
+        new WorkerDemand(
+            config.folder().demandFile(),
+            config.folder().expectedWorkFile(),
+            Clock.systemUTC(),
+            atOnce);
     var unused =
         Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "on-demand-worker"))
             .scheduleWithFixedDelay(
                 () -> tick(cluster, demand), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Lets the running embedded mode start its worker while a command still prepares the work. */
+  public static void announceWork(TrainyardHome home) {
+    try {
+      Files.write(LocalClusterFolder.of(home, Topology.embedded()).expectedWorkFile(), new byte[0]);
+    } catch (IOException e) {
+      log().atDebug().setCause(e).log("the worker starts only when the work has come");
+    }
   }
 
   private static void tick(LocalCluster cluster, WorkerDemand demand) {
@@ -50,7 +67,12 @@ public final class OnDemandWorker {
       }
     } catch (IOException | RuntimeException e) {
       // An uncaught exception would cancel all later ticks.
-      LOG.atWarn().addKeyValue("why", e.toString()).log("the worker stays as it is");
+      log().atWarn().addKeyValue("why", e.toString()).log("the worker stays as it is");
     }
+  }
+
+  /** Not a constant, because commands would wait for the logging to start. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(OnDemandWorker.class);
   }
 }

@@ -12,15 +12,18 @@ final class WorkerDemand {
   private static final Duration STOP_AFTER = Duration.ofMinutes(1);
 
   private final Path file;
+  private final Path announcement;
   private final InstantSource clock;
   private Instant until;
 
   /**
    * @param file exists while the master wants a worker
+   * @param announcement counts once, as work that is about to come
    * @param expected whether work is about to come
    */
-  WorkerDemand(Path file, InstantSource clock, boolean expected) {
+  WorkerDemand(Path file, Path announcement, InstantSource clock, boolean expected) {
     this.file = file;
+    this.announcement = announcement;
     this.clock = clock;
     this.until = expected ? clock.instant().plus(STOP_AFTER) : Instant.MIN;
   }
@@ -32,7 +35,7 @@ final class WorkerDemand {
   }
 
   Action next() {
-    if (Files.exists(file)) {
+    if (announcement.toFile().delete() || Files.exists(file)) {
       until = clock.instant().plus(STOP_AFTER);
       return Action.START;
     }

@@ -17,7 +17,7 @@ class WorkerDemandTest {
   @Test
   void theWorkerStopsAMinuteAfterTheLastDemand() throws IOException {
     Path file = folder.resolve("demand");
-    WorkerDemand demand = new WorkerDemand(file, () -> now, false);
+    WorkerDemand demand = new WorkerDemand(file, folder.resolve("expected"), () -> now, false);
     assertThat(demand.next()).isEqualTo(Action.STOP);
 
     Files.createFile(file);
@@ -31,8 +31,20 @@ class WorkerDemandTest {
 
   @Test
   void expectedWorkKeepsTheWorkerForAMinute() {
-    WorkerDemand demand = new WorkerDemand(folder.resolve("demand"), () -> now, true);
+    WorkerDemand demand =
+        new WorkerDemand(folder.resolve("demand"), folder.resolve("expected"), () -> now, true);
 
+    assertThat(after(59, demand)).isEqualTo(Action.KEEP);
+    assertThat(after(1, demand)).isEqualTo(Action.STOP);
+  }
+
+  @Test
+  void anAnnouncementStartsTheWorkerOnceEvenIfNoWorkFollows() throws IOException {
+    Path announcement = Files.createFile(folder.resolve("expected"));
+    WorkerDemand demand =
+        new WorkerDemand(folder.resolve("demand"), announcement, () -> now, false);
+
+    assertThat(demand.next()).isEqualTo(Action.START);
     assertThat(after(59, demand)).isEqualTo(Action.KEEP);
     assertThat(after(1, demand)).isEqualTo(Action.STOP);
   }

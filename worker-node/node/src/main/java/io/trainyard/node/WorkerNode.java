@@ -46,6 +46,9 @@ final class WorkerNode {
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(
             config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
+    if (config.demandFile().isPresent()) {
+      NamedThreads.daemon("warm-up", NativeRuntime::warmUpProducts).start();
+    }
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
     shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =

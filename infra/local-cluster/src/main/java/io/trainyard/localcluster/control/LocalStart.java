@@ -3,6 +3,7 @@ package io.trainyard.localcluster.control;
 import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.OnDemandWorker;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
@@ -73,6 +74,9 @@ public final class LocalStart {
       throws IOException, InterruptedException {
     Optional<LocalClusterStatus> now = supervisor.status().filter(wanted::accepts);
     if (now.isPresent() && now.get().phase() == LocalClusterPhase.READY) {
+      if (wanted.expectsWork() && now.get().isEmbedded()) {
+        OnDemandWorker.announceWork(wanted.home());
+      }
       return now.get();
     }
     inTurn(() -> launchIfNeeded(defaults));

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     named one has no data, that of the other mode moves into it.
  * @param threads null leaves it to the environment
  * @param extraWorkers whether searches may get more workers than the topology has
- * @param expectsWork whether the worker of the embedded mode starts beside its master
+ * @param expectsWork whether the worker of the embedded mode starts at once, without waiting for
+ *     the work
  */
 public record SupervisorOptions(
     TrainyardHome home,

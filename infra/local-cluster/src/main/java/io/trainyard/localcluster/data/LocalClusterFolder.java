@@ -69,6 +69,11 @@ public record LocalClusterFolder(Path root) {
     return scratch().resolve("demand");
   }
 
+  /** A command creates it before it brings work, and the supervisor deletes it. */
+  public Path expectedWorkFile() {
+    return scratch().resolve("expected-work");
+  }
+
   /** Lets clients recognise the cluster after its data has moved here. */
   public void takeClusterIdOf(LocalClusterFolder source) throws IOException {
     PrivateFile.write(root.resolve(CLUSTER_ID_FILE), source.kafkaClusterId());

@@ -7,6 +7,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.simd.SimdAvailability;
+import io.trainyard.simd.SimdWarmUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,13 @@ public final class NativeRuntime {
     NativeReport report = report();
     warm(ModelType.MLP);
     return report;
+  }
+
+  /** The part of the warm-up that needs no native libraries, so a run may begin meanwhile. */
+  public static void warmUpProducts() {
+    if (SimdAvailability.isAvailable()) {
+      SimdWarmUp.run();
+    }
   }
 
   private static void warm(ModelType model) {
