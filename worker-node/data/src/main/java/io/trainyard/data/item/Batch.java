@@ -16,9 +16,12 @@ public final class Batch {
   /** Copying fewer numbers takes less time than handing them to another thread. */
   private static final int LEAST_NUMBERS_OF_PIECE = 16_000;
 
+  /** Fewer are copied one by one in less time than the bulk copy needs to begin. */
+  private static final int LEAST_NUMBERS_IN_BULK = 64;
+
   private final int capacity;
   private final int[] featureOrder;
-  private final boolean keepsOrder;
+  private final boolean copiesInBulk;
   private final float[] features;
   private double[] labels;
   private int labelValues = 1;
@@ -34,7 +37,9 @@ public final class Batch {
     this.capacity = capacity;
     this.limit = capacity;
     this.featureOrder = featureOrder.clone();
-    this.keepsOrder = IntStream.range(0, featureOrder.length).allMatch(i -> featureOrder[i] == i);
+    this.copiesInBulk =
+        featureOrder.length >= LEAST_NUMBERS_IN_BULK
+            && IntStream.range(0, featureOrder.length).allMatch(i -> featureOrder[i] == i);
     this.features = new float[Math.multiplyExact(capacity, featureOrder.length)];
     this.labels = new double[capacity];
   }
@@ -101,8 +106,8 @@ public final class Batch {
       int offset = (items - uncopied.size() + i) * featureOrder.length;
       if (changing != null) {
         changing.copyItem(source.chunk, source.index, featureOrder, features, offset);
-      } else if (keepsOrder && source.chunk.hasFloats()) {
-        source.chunk.copyFloats(source.index, features, offset, featureOrder.length);
+      } else if (copiesInBulk) {
+        source.chunk.copyInOrder(source.index, features, offset, featureOrder.length);
       } else {
         source.chunk.copyItem(source.index, featureOrder, features, offset);
       }

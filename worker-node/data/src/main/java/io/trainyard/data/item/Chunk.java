@@ -73,11 +73,7 @@ public final class Chunk {
   /** Returns a copy of an item's numbers and texts. */
   public ItemContent content(int index) {
     float[] numbers = new float[itemBytes / format.bytes()];
-    if (format == NumberFormat.FLOAT) {
-      copyFloats(index, numbers, 0, numbers.length);
-    } else {
-      copyBytes(index, numbers);
-    }
+    copyInOrder(index, numbers, 0, numbers.length);
     return new ItemContent(numbers, texts(index));
   }
 
@@ -114,14 +110,16 @@ public final class Chunk {
     }
   }
 
-  /** Whether {@link #copyFloats} can read its items. */
-  boolean hasFloats() {
-    return format == NumberFormat.FLOAT;
-  }
-
-  /** Writes the first floats of an item in their order. */
-  void copyFloats(int index, float[] into, int offset, int count) {
-    buffer.slice(start(index) + labels.bytes(), itemBytes).asFloatBuffer().get(into, offset, count);
+  /** The same for the first numbers of an item in their own order, which is faster. */
+  void copyInOrder(int index, float[] into, int offset, int count) {
+    int from = start(index) + labels.bytes();
+    if (format == NumberFormat.FLOAT) {
+      buffer.slice(from, itemBytes).asFloatBuffer().get(into, offset, count);
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      into[offset + i] = SCALED[raw[from + i] & 0xFF];
+    }
   }
 
   /** Writes a picture's bytes as floats from 0 to 1, in the item's order. */
@@ -129,10 +127,7 @@ public final class Chunk {
     if (format != NumberFormat.BYTE) {
       throw new IllegalStateException("the items are not pictures");
     }
-    int from = start(index) + labels.bytes();
-    for (int i = 0; i < into.length; i++) {
-      into[i] = SCALED[raw[from + i] & 0xFF];
-    }
+    copyInOrder(index, into, 0, into.length);
   }
 
   private int start(int index) {

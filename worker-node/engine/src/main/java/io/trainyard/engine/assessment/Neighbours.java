@@ -3,7 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.Position;
-import io.trainyard.engine.vectors.Vectors;
+import io.trainyard.engine.vectors.Points;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,13 +47,16 @@ final class Neighbours {
   private static void offer(
       FinishedTraining training, List<ItemScan.Item> others, List<Neighbours> all, int[] groups) {
     int[] theirs = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
+    Points points = new Points(others.stream().map(ItemScan.Item::numbers).toList());
     ComputeThreads.shared()
         .forEach(
             groups.length,
             i -> {
+              Neighbours own = all.get(i);
+              float[] distances = points.squaredDistances(own.item.numbers());
               for (int other = 0; other < theirs.length; other++) {
                 if (theirs[other] != groups[i]) {
-                  all.get(i).offer(others.get(other));
+                  own.offer(others.get(other), distances[other]);
                 }
               }
             });
@@ -68,12 +71,7 @@ final class Neighbours {
     return nearest;
   }
 
-  private void offer(ItemScan.Item other) {
-    float farthest =
-        nearest.size() < wanted
-            ? Float.POSITIVE_INFINITY
-            : nearest.get(wanted - 1).squaredDistance();
-    float distance = Vectors.squaredDistance(item.numbers(), other.numbers(), 0, farthest);
+  private void offer(ItemScan.Item other, float distance) {
     int at = nearest.size();
     while (at > 0 && distance < nearest.get(at - 1).squaredDistance()) {
       at--;

@@ -4,7 +4,6 @@ import java.util.List;
 
 /** Arithmetic on arrays of floats. Pure. */
 public final class Vectors {
-  private static final int BETWEEN_CHECKS = 64;
 
   private Vectors() {}
 
@@ -37,22 +36,14 @@ public final class Vectors {
 
   /** The distance of a point from the one that starts at an index of another array. */
   public static float squaredDistance(float[] point, float[] others, int from) {
-    return squaredDistance(point, others, from, Float.POSITIVE_INFINITY);
-  }
-
-  /** The same, but any number above the bound stands for a distance above it. */
-  public static float squaredDistance(float[] point, float[] others, int from, float bound) {
     // Two sums, because each addition waits for the one before.
     float even = 0;
     float odd = 0;
-    for (int start = 0; start < point.length && !(even + odd > bound); start += BETWEEN_CHECKS) {
-      int end = Math.min(point.length, start + BETWEEN_CHECKS);
-      for (int i = start; i + 1 < end; i += 2) {
-        float first = point[i] - others[from + i];
-        float second = point[i + 1] - others[from + i + 1];
-        even += first * first;
-        odd += second * second;
-      }
+    for (int i = 0; i + 1 < point.length; i += 2) {
+      float first = point[i] - others[from + i];
+      float second = point[i + 1] - others[from + i + 1];
+      even += first * first;
+      odd += second * second;
     }
     float last =
         point.length % 2 == 0 ? 0 : point[point.length - 1] - others[from + point.length - 1];

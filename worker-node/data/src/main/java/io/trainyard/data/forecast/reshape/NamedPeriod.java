@@ -26,6 +26,8 @@ record NamedPeriod(Length length, LocalDate start) {
   private static final Pattern BARE_WEEK =
       Pattern.compile("((?:19|20)\\d\\d)[-/. _]?(\\d\\d?)|(\\d\\d?)[-/. ]((?:19|20)\\d\\d)");
 
+  private static final Pattern WITHOUT_YEAR = Pattern.compile("[^\\d]+|\\D*\\d\\d?\\D*");
+
   /** The shortest first. */
   enum Length {
     WEEK(53, "w|wk|week|cw|kw|woche|kalenderwoche"),
@@ -63,7 +65,8 @@ record NamedPeriod(Length length, LocalDate start) {
     Matcher name = NAME.matcher(text);
     Matcher month = MONTH_NAME.matcher(text);
     if (name.matches()) {
-      return numbered(name);
+      // Each decimal number of a table comes here.
+      return name.group(1).isEmpty() && name.group(4).isEmpty() ? Optional.empty() : numbered(name);
     }
     if (month.matches() && (month.group(1) == null) != (month.group(3) == null)) {
       int year = year(month.group(month.group(1) == null ? 3 : 1));
@@ -100,7 +103,7 @@ record NamedPeriod(Length length, LocalDate start) {
 
   /** Such as Jan, M01, Q1, 1. Quartal or KW 5, which lack their year. */
   static Optional<NamedPeriod> withoutYear(String cell) {
-    return cell.matches("[^\\d]+|\\D*\\d\\d?\\D*") ? of(cell + " 2001") : Optional.empty();
+    return WITHOUT_YEAR.matcher(cell).matches() ? of(cell + " 2001") : Optional.empty();
   }
 
   /** Whether there are enough of these for a year: M1 to M3 or S1 and S2 are other things. */

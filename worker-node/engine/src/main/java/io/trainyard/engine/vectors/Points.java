@@ -1,0 +1,58 @@
+package io.trainyard.engine.vectors;
+
+import java.util.List;
+
+/** Points of equal size, whose distances from many other points are needed. Thread-safe. */
+public final class Points {
+  /** The JVM uses vector instructions only in longer loops. */
+  private static final int FEWEST_FOR_VECTORS = 64;
+
+  private final List<float[]> points;
+
+  /** Empty for few points. With these, a loop adds to independent sums, as vectors need it. */
+  private final float[][] byDimension;
+
+  public Points(List<float[]> points) {
+    this.points = List.copyOf(points);
+    this.byDimension =
+        new float[points.size() < FEWEST_FOR_VECTORS ? 0 : points.get(0).length][points.size()];
+    for (int i = 0; i < points.size(); i++) {
+      put(points.get(i), i);
+    }
+  }
+
+  private void put(float[] point, int at) {
+    for (int i = 0; i < byDimension.length; i++) {
+      byDimension[i][at] = point[i];
+    }
+  }
+
+  /** Has the bits of {@link Vectors#squaredDistance}, so that equal points are equally far. */
+  public float[] squaredDistances(float[] from) {
+    float[] even = new float[points.size()];
+    if (byDimension.length == 0) {
+      for (int i = 0; i < even.length; i++) {
+        even[i] = Vectors.squaredDistance(from, points.get(i), 0);
+      }
+      return even;
+    }
+    float[] odd = new float[even.length];
+    int paired = from.length - from.length % 2;
+    for (int i = 0; i < paired; i++) {
+      addSquares(from[i], byDimension[i], i % 2 == 0 ? even : odd);
+    }
+    for (int i = 0; i < even.length; i++) {
+      even[i] += odd[i];
+    }
+    if (paired < from.length) {
+      addSquares(from[paired], byDimension[paired], even);
+    }
+    return even;
+  }
+
+  private static void addSquares(float own, float[] others, float[] sums) {
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] += (others[i] - own) * (others[i] - own);
+    }
+  }
+}
