@@ -92,13 +92,14 @@ def main() -> None:
         action="store_true",
         help="only the times to the verdict beside CatBoost's, in the embedded mode; moves no data",
     )
+    parser.add_argument("--columns", type=int, default=verdict.COLUMNS, help="for --only-verdict")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
         home = (options.home or Path(scratch, "home")).resolve()
         os.environ["TRAINYARD_HOME"] = str(home)
         try:
             if options.only_verdict:
-                figures = verdict.measure(Path(scratch))
+                figures = verdict.measure(Path(scratch), options.columns)
                 lines = [f"{name:40}{value:10.2f}" for name, value in figures.items()]
             else:
                 lines = compare_modes(home, Path(scratch), not options.no_speeds)
