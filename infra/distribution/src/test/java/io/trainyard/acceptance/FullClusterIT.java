@@ -66,7 +66,11 @@ class FullClusterIT {
       await().atMost(RECOVERY_TIMEOUT).until(() -> worker(outage).pid() != killed.pid());
       await()
           .atMost(RECOVERY_TIMEOUT)
-          .until(() -> countLogLines("worker-2", "reads 32 of 64") == assignments + 1);
+          .untilAsserted(
+              () ->
+                  assertThat(countLogLines("worker-2", "reads 32 of 64"))
+                      .as(() -> "assignments in this log:\n" + log("worker-2"))
+                      .isEqualTo(assignments + 1));
     }
 
     await().atMost(RECOVERY_TIMEOUT).until(() -> partitionsOf("worker-2").equals(second));
@@ -172,9 +176,13 @@ class FullClusterIT {
   }
 
   private static long countLogLines(String service, String text) {
+    return log(service).lines().filter(line -> line.contains(text)).count();
+  }
+
+  private static String log(String service) {
     Path log = cluster.home().resolve("box-full/log/" + service + ".log");
     try {
-      return Files.readString(log).lines().filter(line -> line.contains(text)).count();
+      return Files.readString(log);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
