@@ -57,10 +57,12 @@ public final class Main implements Callable<Integer> {
     Downloader.allowProxyPasswords();
     Console console = Console.ofThisProcess();
     boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
-    System.exit(
+    int exitCode =
         windowOnly && DesktopCommand.canOpen(console)
             ? openWindow(console)
-            : execute(console, args));
+            : execute(console, args);
+    HttpClientThreads.stop(Thread.getAllStackTraces().keySet());
+    System.exit(exitCode);
   }
 
   /** Runs a command, and returns its exit code. */

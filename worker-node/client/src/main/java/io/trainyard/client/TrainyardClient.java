@@ -10,6 +10,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,12 @@ public final class TrainyardClient {
   }
 
   private static HttpClient http(ClientConfig config) {
-    return HttpClient.newBuilder()
+    HttpClient.Builder builder = HttpClient.newBuilder();
+    if (config.addresses().stream().allMatch(node -> "http".equals(node.getScheme()))) {
+      // Never used. Without it, the client would first load TLS and all trusted certificates.
+      builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+    }
+    return builder
         .version(HttpClient.Version.HTTP_1_1)
         .connectTimeout(config.connectTimeout())
         .followRedirects(HttpClient.Redirect.NEVER)

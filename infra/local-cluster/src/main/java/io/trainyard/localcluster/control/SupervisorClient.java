@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * but does not answer, as may happen on a busy computer. Thread-safe.
  */
 public final class SupervisorClient {
-  private static final Logger LOG = LoggerFactory.getLogger(SupervisorClient.class);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ATTEMPTS = 3;
 
@@ -116,7 +115,11 @@ public final class SupervisorClient {
         if (Thread.currentThread().isInterrupted()) {
           throw e; // The caller no longer waits for an answer.
         }
-        LOG.atDebug().setCause(e).log("the supervisor does not answer yet");
+        // Not a constant, because setting up the log would delay every command.
+        LoggerFactory.getLogger(SupervisorClient.class)
+            .atDebug()
+            .setCause(e)
+            .log("the supervisor does not answer yet");
         wait = Duration.ZERO; // Now any answer will do, not only a change.
       }
     }
