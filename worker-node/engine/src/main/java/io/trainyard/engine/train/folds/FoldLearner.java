@@ -104,7 +104,7 @@ public final class FoldLearner {
 
   /** Whether the whole training is over before a helper could be of use. */
   public boolean isShort() {
-    return folds.size() * plan.iterationsPerEpoch() * submitted.epochs() < 2 * plan.length();
+    return plan.isShort(folds.size(), submitted.epochs());
   }
 
   /** How many jobs this worker should take at a time. */

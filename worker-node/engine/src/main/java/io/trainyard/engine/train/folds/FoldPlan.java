@@ -42,7 +42,21 @@ record FoldPlan(long items, int batchSize, long length) {
     double ofLink = Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameters(), 6 * COST_OF_JOB);
     double afforded = Math.max(Math.min(4 * wanted, ofFold / 10), Math.min(ofLink, ofFold / 3));
     wanted = Math.max(wanted, afforded);
-    return new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
+    FoldPlan plan = new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
+    int epochs = job.hyperparameters().epochs();
+    boolean affordsHalves = ofFold >= 2 * COST_OF_JOB_PER_PARAMETER * layout.parameters();
+    return affordsHalves && !plan.isShort(folds.size(), epochs) ? plan.atMostHalfOf(epochs) : plan;
+  }
+
+  /** After the first epoch, five long jobs would leave one of two cores idle; ten do not. */
+  private FoldPlan atMostHalfOf(int epochs) {
+    return new FoldPlan(
+        items, batchSize, Math.min(length, (epochs + 1) / 2 * iterationsPerEpoch()));
+  }
+
+  /** Whether the whole training is less than two jobs. */
+  boolean isShort(int folds, int epochs) {
+    return folds * iterationsPerEpoch() * epochs < 2 * length;
   }
 
   long iterationsPerEpoch() {
