@@ -46,9 +46,7 @@ final class WorkerNode {
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(
             config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
-    if (config.demandFile().isPresent()) {
-      NamedThreads.daemon("warm-up", NativeRuntime::warmUpProducts).start();
-    }
+
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
     shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =
@@ -112,6 +110,10 @@ final class WorkerNode {
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     worker.start();
     worker.open();
+    if (config.demandFile().isPresent()) {
+      // Last, because the start uses all cores and storing the first dataset does not.
+      NamedThreads.daemon("warm-up", NativeRuntime::warmUpLayers).start();
+    }
   }
 
   private static Predicate<String> neighbours(NodeConfig config, NodeResources nodeResources) {

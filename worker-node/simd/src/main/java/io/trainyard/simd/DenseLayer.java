@@ -19,7 +19,7 @@ final class DenseLayer implements Layer {
   private static final int BLOCK_UNITS = 96;
 
   /** Ranges of units are whole tiles, vectors and cache lines. */
-  private static final int UNIT_STEP = Math.max(16, LANES);
+  static final int UNIT_STEP = Math.max(16, LANES);
 
   private final LayerParameters parameters;
   private final int inputs;
@@ -62,6 +62,11 @@ final class DenseLayer implements Layer {
     return items * (inputs + 2L * units + BLOCK_INPUTS)
         + 2L * BLOCK_INPUTS * BLOCK_UNITS
         + sparseInput.heapNumbers(items);
+  }
+
+  @Override
+  public long extraHeapNumbers(int items) {
+    return sparseInput.paddingNumbers(items);
   }
 
   /**

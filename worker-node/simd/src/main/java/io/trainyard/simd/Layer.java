@@ -14,8 +14,11 @@ public interface Layer {
   /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
   long heapNumbers(int items);
 
-  /** What it may keep beyond that, if many threads work on it. */
-  default long heapNumbersOfThreads(int items) {
+  /**
+   * What it may keep beyond that, for many threads or as padding. The size of a slice does not
+   * depend on it.
+   */
+  default long extraHeapNumbers(int items) {
     return 0;
   }
 

@@ -33,8 +33,8 @@ public final class ParameterUpdate implements GradientReceiver {
     this.inHeap = isWholeArray(parameters) && isWholeArray(state);
     this.hasSquares = step.rule() instanceof Adam;
     this.groups = step.groups().toArray(Group[]::new);
-    this.ofWeights = formulas(step, items, true);
-    this.ofBiases = formulas(step, items, false);
+    this.ofWeights = UpdateFormula.of(step, items, true);
+    this.ofBiases = UpdateFormula.of(step, items, false);
   }
 
   /** The start of the values, or of one moment, of consecutive parameters. */
@@ -55,12 +55,6 @@ public final class ParameterUpdate implements GradientReceiver {
 
   private static boolean isWholeArray(FloatBuffer numbers) {
     return numbers.hasArray() && numbers.arrayOffset() == 0;
-  }
-
-  private static UpdateFormula[] formulas(OptimizerStep step, int items, boolean weights) {
-    return step.groups().stream()
-        .map(group -> new UpdateFormula(step, group, items, weights))
-        .toArray(UpdateFormula[]::new);
   }
 
   @Override

@@ -59,8 +59,8 @@ public final class SimdNetwork {
 
   /** The most heap that the layers take, for batches of any size. */
   public long heapBytes() {
-    long ofThreads = layers.stream().mapToLong(l -> l.heapNumbersOfThreads(sliceItems)).sum();
-    return Float.BYTES * (heapNumbers(sliceItems) + ofThreads);
+    long extra = layers.stream().mapToLong(l -> l.extraHeapNumbers(sliceItems)).sum();
+    return Float.BYTES * (heapNumbers(sliceItems) + extra);
   }
 
   /** Whether its parameters are in this very buffer. */
@@ -86,7 +86,7 @@ public final class SimdNetwork {
   }
 
   private void predictSlice(float[] features, Pass pass, float[] result, int outputs) {
-    Matrix output = forward(features, pass);
+    Matrix output = forward(features, pass, layers.size());
     for (int item = 0; item < pass.items(); item++) {
       System.arraycopy(output.row(item), 0, result, (pass.firstItem() + item) * outputs, outputs);
     }
@@ -131,30 +131,52 @@ public final class SimdNetwork {
 
   private void learnSlice(
       float[] features, Pass pass, OutputError error, GradientReceiver gradient) {
-    Matrix output = forward(features, pass);
+    int last = layers.size() - 1;
+    Matrix hidden = forward(features, pass, last);
+    Matrix[] errors = new Matrix[1];
+    besideLastLayer(pass, () -> errors[0] = learnLastLayer(hidden, pass, error, gradient));
+    for (int i = last - 1; i >= 0; i--) {
+      errors[0] = layers.get(i).backward(errors[0], pass, gradient);
+    }
+  }
+
+  /**
+   * A narrow last layer and the loss take one thread, so another transposes a sparse input
+   * meanwhile.
+   */
+  private void besideLastLayer(Pass pass, Runnable lastLayer) {
+    if (layers.size() > 1
+        && layers.get(0) instanceof DenseLayer first
+        && first.sparseInput().needsTranspose()
+        && layers.get(layers.size() - 1).outputs() <= DenseLayer.UNIT_STEP) {
+      List<Runnable> both = List.of(lastLayer, () -> first.sparseInput().transpose(pass));
+      splitter.forEach(both.size(), i -> both.get(i).run());
+    } else {
+      lastLayer.run();
+    }
+  }
+
+  /** Returns the error of its input. */
+  private Matrix learnLastLayer(
+      Matrix hidden, Pass pass, OutputError error, GradientReceiver gradient) {
+    Layer last = layers.get(layers.size() - 1);
+    Matrix output = last.forward(hidden, pass);
     for (int item = 0; item < pass.items(); item++) {
       error.compute(pass.firstItem() + item, output.row(item));
     }
-    backward(output, pass, gradient);
+    return last.backward(output, pass, gradient);
   }
 
-  private Matrix forward(float[] features, Pass pass) {
+  private Matrix forward(float[] features, Pass pass, int layerCount) {
     Matrix numbers = input.reserve(pass.items(), inputs);
     pass.forEachItem(
         2L * inputs,
         item ->
             System.arraycopy(
                 features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs));
-    for (Layer layer : layers) {
-      numbers = layer.forward(numbers, pass);
+    for (int i = 0; i < layerCount; i++) {
+      numbers = layers.get(i).forward(numbers, pass);
     }
     return numbers;
-  }
-
-  private void backward(Matrix outputError, Pass pass, GradientReceiver gradient) {
-    Matrix error = outputError;
-    for (int i = layers.size() - 1; i >= 0; i--) {
-      error = layers.get(i).backward(error, pass, gradient);
-    }
   }
 }

@@ -1,23 +1,38 @@
 package io.trainyard.simd;
 
+import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.tile.Tile;
+import java.nio.FloatBuffer;
+import java.util.List;
 
 /**
- * Makes the JVM compile the innermost loops of matrix products, which takes most of a first step.
+ * Makes the JVM compile the innermost loops of dense layers, which takes as long as hundreds of
+ * steps.
  */
 public final class SimdWarmUp {
+  private static final int STEPS = 40;
+
   private SimdWarmUp() {}
 
   /** Needs {@link SimdAvailability}. Thread-safe. */
   public static void run() {
     // These sizes take tiles of each kind.
-    int rows = 4 * Tile.HEIGHT;
-    int columns = Tile.WIDTH + Tile.NARROW;
-    Matrix.Block zeros = new Matrix().reserve(Tile.DEPTH, Math.max(Tile.DEPTH, columns)).whole();
-    Panels panels = new Panels();
-    panels.pack(zeros, Tile.DEPTH, columns, Splitter.NONE);
-    for (int i = 0; i < 32; i++) {
-      panels.multiply(zeros, rows, zeros, false);
+    int units = Tile.WIDTH + Tile.NARROW;
+    int items = Tile.WIDTH;
+    int count = (units + 1) * (units + 4 * Tile.HEIGHT);
+    SimdNetworkBuilder layers = new SimdNetworkBuilder(FloatBuffer.allocate(count), List.of(units));
+    layers.addDense(units, false);
+    layers.addActivation(SmoothActivation.SELU);
+    layers.addDense(4 * Tile.HEIGHT, true);
+    SimdNetwork network = layers.build(new Splitter.CallingThread());
+    var memory =
+        new SimdNetwork.LearningMemory(
+            FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
+    var adam = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
+    var step =
+        new OptimizerStep(adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, count, 1)));
+    for (int i = 0; i < STEPS; i++) {
+      network.learn(new float[items * units], items, i, (item, output) -> {}, step, memory);
     }
   }
 }

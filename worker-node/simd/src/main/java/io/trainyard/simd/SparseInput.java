@@ -35,6 +35,7 @@ final class SparseInput {
   private final SparseRows byInput = new SparseRows();
   private final WeightOrder order;
   private List<ParameterUpdate.Place> reorderable = List.of();
+  private boolean needsTranspose;
 
   SparseInput(LayerParameters parameters, int inputs, int units) {
     this.parameters = parameters;
@@ -55,6 +56,13 @@ final class SparseInput {
     return fits() ? 4L * items * inputs : 0;
   }
 
+  /** Lists have room for whole panels, however few items or inputs there are. */
+  long paddingNumbers(int items) {
+    return fits()
+        ? 2L * items * Math.floorMod(-inputs, DEPTH) + 2L * inputs * Math.floorMod(-items, DEPTH)
+        : 0;
+  }
+
   private boolean fits() {
     return inputs <= MOST_INPUTS && units >= DEPTH;
   }
@@ -70,6 +78,7 @@ final class SparseInput {
     } else {
       order.makeByUnit();
     }
+    needsTranspose = pays;
     return pays;
   }
 
@@ -83,82 +92,82 @@ final class SparseInput {
     forEachPanel(
         pass,
         (first, end) -> {
-          if (order.isByInput()) {
-            computeSumsInPlace(first, output, pass.items());
-          } else {
-            computeSums(first, end - first, output, pass.items());
+          AlignedFloats sums = Workspace.ofThread().ofPanel(pass.items());
+          for (int from = 0; from < inputs; from += DEPTH) {
+            byItem.multiply(pass.items(), from, weights(first, end - first, from), sums);
           }
           for (int item = 0; item < pass.items(); item++) {
+            System.arraycopy(
+                sums.array, sums.origin + item * WIDTH, output.row(item), first, WIDTH);
             Elementwise.addBiases(output.row(item), biases, first, end, lowest);
           }
         });
   }
 
-  private void computeSumsInPlace(int unit, Matrix output, int items) {
-    float[] weights = parameters.network().array();
-    for (int from = 0; from < inputs; from += DEPTH) {
-      AlignedFloats panel =
-          Workspace.ofThread()
-              .sparsePanel
-              .copy(weights, unit * inputs + from * WIDTH, Math.min(DEPTH, inputs - from));
-      byItem.multiply(items, from, panel, output.from(0, unit));
+  /** The panel of some units that begins at an input. */
+  private AlignedFloats weights(int unit, int count, int input) {
+    Workspace workspace = Workspace.ofThread();
+    int depth = Math.min(DEPTH, inputs - input);
+    if (order.isByInput()) {
+      return workspace.sparsePanel.copy(
+          parameters.network().array(), unit * inputs + input * WIDTH, depth);
     }
+    Matrix weights = workspace.unitsByInputs.reserve(count, depth);
+    for (int row = 0; row < count; row++) {
+      parameters.read((unit + row) * inputs + input, weights.row(row), 0, depth);
+    }
+    return workspace.sparsePanel.packTransposed(weights.whole(), count, depth);
   }
 
-  private void computeSums(int unit, int count, Matrix output, int items) {
-    Workspace workspace = Workspace.ofThread();
-    Matrix weights = workspace.unitsByInputs.reserve(count, inputs);
-    for (int row = 0; row < count; row++) {
-      parameters.read((unit + row) * inputs, weights.row(row), 0, inputs);
-    }
-    for (int from = 0; from < inputs; from += DEPTH) {
-      int depth = Math.min(DEPTH, inputs - from);
-      AlignedFloats panel =
-          workspace.sparsePanel.packTransposed(weights.from(0, from), count, depth);
-      byItem.multiply(items, from, panel, output.from(0, unit));
+  /** Whether {@link #transpose} has work to do. */
+  boolean needsTranspose() {
+    return needsTranspose;
+  }
+
+  /** The part of {@link #passGradient} that needs no error, and so may be done earlier. */
+  void transpose(Pass pass) {
+    if (needsTranspose) {
+      byInput.transpose(byItem, pass.items(), inputs, pass.splitter());
+      needsTranspose = false;
     }
   }
 
   /** Passes on the gradient of the weights, for the error of the sums. */
   void passGradient(Matrix error, Pass pass, GradientReceiver receiver) {
-    byInput.transpose(byItem, pass.items(), inputs, pass.splitter());
+    transpose(pass);
     forEachPanel(
         pass,
         (first, end) -> {
+          AlignedFloats sums = gradientByInput(first, end - first, error, pass.items());
           if (order.isByInput()) {
-            AlignedFloats sums = gradientByInput(first, error, pass.items());
             receiver.accept(first * inputs, sums.array, sums.origin, WIDTH * inputs, true);
-            return;
-          }
-          Matrix gradient = gradientOf(first, end - first, error, pass.items());
-          for (int unit = first; unit < end; unit++) {
-            int weight = parameters.first() + unit * inputs;
-            receiver.accept(weight, gradient.row(unit - first), 0, inputs, true);
+          } else {
+            passByUnit(sums, first, end - first, receiver);
           }
         });
   }
 
-  private AlignedFloats gradientByInput(int unit, Matrix error, int items) {
+  private AlignedFloats gradientByInput(int unit, int count, Matrix error, int items) {
     Workspace workspace = Workspace.ofThread();
     AlignedFloats sums = workspace.ofPanel(inputs);
     for (int from = 0; from < items; from += DEPTH) {
       int depth = Math.min(DEPTH, items - from);
       byInput.multiply(
-          inputs, from, workspace.sparsePanel.pack(error.from(from, unit), depth, WIDTH), sums);
+          inputs, from, workspace.sparsePanel.pack(error.from(from, unit), depth, count), sums);
     }
     return sums;
   }
 
-  /** Returns a row for each of these units. */
-  private Matrix gradientOf(int unit, int count, Matrix error, int items) {
+  private void passByUnit(AlignedFloats sums, int unit, int count, GradientReceiver receiver) {
     Workspace workspace = Workspace.ofThread();
-    Matrix sums = workspace.inputsByUnits.reserve(inputs, WIDTH);
-    for (int from = 0; from < items; from += DEPTH) {
-      int depth = Math.min(DEPTH, items - from);
-      AlignedFloats panel = workspace.sparsePanel.pack(error.from(from, unit), depth, count);
-      byInput.multiply(inputs, from, panel, sums.whole());
+    Matrix rows = workspace.inputsByUnits.reserve(inputs, WIDTH);
+    for (int input = 0; input < inputs; input++) {
+      System.arraycopy(sums.array, sums.origin + input * WIDTH, rows.row(input), 0, count);
     }
-    return workspace.unitsByInputs.transpose(sums.whole(), inputs, count);
+    Matrix gradient = workspace.unitsByInputs.transpose(rows.whole(), inputs, count);
+    for (int i = 0; i < count; i++) {
+      receiver.accept(parameters.first() + (unit + i) * inputs, gradient.row(i), 0, inputs, true);
+    }
   }
 
   /** Gives the threads the units of one panel at a time. */

@@ -2,8 +2,9 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.SparsePanel.DEPTH;
 import static io.trainyard.simd.SparsePanel.WIDTH;
+import static io.trainyard.simd.VectorWidth.INDEX;
 
-import io.trainyard.simd.Matrix.Block;
+import java.util.Arrays;
 
 /**
  * The left factor of products that skip its zeros. A zero adds nothing to a finite sum, so the bits
@@ -12,14 +13,23 @@ import io.trainyard.simd.Matrix.Block;
 final class SparseRows {
   private static final int SAMPLED_ROWS = 8;
 
-  /** For each row, its numbers that are not zero. */
-  private float[][] values = {};
+  /** One for each panel. */
+  private Part[] parts = {};
 
-  /** For each of these, where its row of the right factor begins in a panel. */
-  private int[][] places = {};
-
-  /** For each row, where the numbers for each panel begin, and where the last ones end. */
-  private int[][] starts = {};
+  /**
+   * The numbers of {@link SparsePanel#DEPTH} columns that are not zero. Those of the rows that one
+   * thread has listed follow each other, so that the processor can prefetch them.
+   *
+   * @param places for each number, where its row of the right factor begins in a panel
+   * @param starts for each row, the index of its first number
+   * @param ends the index after its last one
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Part(float[] values, int[] places, int[] starts, int[] ends) {
+    Part(int rows) {
+      this(new float[rows * DEPTH], new int[rows * DEPTH], new int[rows], new int[rows]);
+    }
+  }
 
   /** The share of the numbers that are not zero, in a few rows. */
   static double density(Matrix source, int rows, int columns) {
@@ -42,28 +52,35 @@ final class SparseRows {
   /** Takes a matrix of this size as the factor. */
   void take(Matrix source, int rows, int columns, Splitter splitter) {
     reserve(rows, columns);
-    splitter.forEachRow(
+    splitter.split(
         rows,
+        1,
         8L * columns,
-        row -> {
-          for (int from = 0; from < columns; from += DEPTH) {
-            gather(source.row(row), from, Math.min(DEPTH, columns - from), row);
+        (first, end) -> {
+          for (int row = first; row < end; row++) {
+            for (int from = 0; from < columns; from += DEPTH) {
+              Part part = parts[from / DEPTH];
+              part.starts[row] = row == first ? row * DEPTH : part.ends[row - 1];
+              gather(source.row(row), from, Math.min(DEPTH, columns - from), part, row);
+            }
           }
         });
   }
 
   /** Without a condition, which the processor could not predict, and without a call. */
-  private void gather(float[] source, int from, int length, int row) {
-    float[] rowValues = values[row];
-    int[] rowPlaces = places[row];
-    int count = starts[row][from / DEPTH];
-    for (int i = 0; i < length; i++) {
-      float value = source[from + i];
-      rowValues[count] = value;
-      rowPlaces[count] = i * WIDTH;
-      count += -(Float.floatToRawIntBits(value) & Integer.MAX_VALUE) >>> 31;
+  private static void gather(float[] source, int from, int length, Part part, int row) {
+    // They hold columns at first, so that the long loop has only one store.
+    int[] places = part.places;
+    int end = part.starts[row];
+    for (int i = from; i < from + length; i++) {
+      places[end] = i;
+      end += -(Float.floatToRawIntBits(source[i]) & Integer.MAX_VALUE) >>> 31;
     }
-    starts[row][from / DEPTH + 1] = count;
+    part.ends[row] = end;
+    for (int i = part.starts[row]; i < end; i++) {
+      part.values[i] = source[places[i]];
+      places[i] = (places[i] - from) * WIDTH;
+    }
   }
 
   /** Takes the transpose of a factor of this size. */
@@ -72,80 +89,77 @@ final class SparseRows {
     splitter.forEachRow(
         (columns - 1) / DEPTH + 1,
         8L * DEPTH * rows,
-        panel -> transpose(source, rows, panel, Math.min(DEPTH, columns - panel * DEPTH)));
+        panel -> {
+          for (int from = 0; from < rows; from += DEPTH) {
+            sort(
+                source.parts[panel],
+                from,
+                Math.min(rows, from + DEPTH),
+                panel * DEPTH,
+                Math.min(DEPTH, columns - panel * DEPTH));
+          }
+        });
   }
 
-  private void transpose(SparseRows source, int rows, int panel, int columns) {
-    int[] counts = new int[columns];
-    for (int from = 0; from < rows; from += DEPTH) {
-      for (int row = from; row < Math.min(rows, from + DEPTH); row++) {
-        scatter(source, row, panel, counts);
-      }
-      for (int column = 0; column < columns; column++) {
-        starts[panel * DEPTH + column][from / DEPTH + 1] = counts[column];
-      }
+  /** A counting sort of some rows by column. */
+  private void sort(Part source, int firstRow, int endRow, int firstColumn, int columns) {
+    Part sorted = parts[firstRow / DEPTH];
+    int[] next = new int[columns];
+    for (int row = firstRow; row < endRow; row++) {
+      count(source, row, next);
+    }
+    for (int column = 0, at = firstColumn * DEPTH; column < columns; column++) {
+      sorted.starts[firstColumn + column] = at;
+      at += next[column];
+      sorted.ends[firstColumn + column] = at;
+    }
+    System.arraycopy(sorted.starts, firstColumn, next, 0, columns);
+    for (int row = firstRow; row < endRow; row++) {
+      scatter(source, row, sorted, next);
     }
   }
 
-  private void scatter(SparseRows source, int row, int panel, int[] counts) {
-    float[] rowValues = source.values[row];
-    int[] rowPlaces = source.places[row];
+  private static void count(Part source, int row, int[] counts) {
+    for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
+      counts[(source.places[i] & INDEX) / WIDTH]++;
+    }
+  }
+
+  private static void scatter(Part source, int row, Part sorted, int[] next) {
     int place = row % DEPTH * WIDTH;
-    for (int i = source.starts[row][panel], end = source.starts[row][panel + 1]; i < end; i++) {
-      int column = rowPlaces[i] / WIDTH;
-      int at = counts[column]++;
-      values[panel * DEPTH + column][at] = rowValues[i];
-      places[panel * DEPTH + column][at] = place;
+    for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
+      int at = next[(source.places[i] & INDEX) / WIDTH]++;
+      sorted.values[at] = source.values[i];
+      sorted.places[at] = place;
     }
   }
 
   private void reserve(int rows, int columns) {
-    int length = values.length == 0 ? 0 : values[0].length;
-    if (rows > values.length || columns > length) {
-      int height = Math.max(rows, values.length);
-      values = new float[height][Math.max(columns, length)];
-      places = new int[height][Math.max(columns, length)];
-      starts = new int[height][Math.max(columns, length) / DEPTH + 2];
+    int panels = (columns - 1) / DEPTH + 1;
+    if (panels > parts.length || rows > parts[0].starts.length) {
+      parts = new Part[panels];
+      Arrays.setAll(parts, i -> new Part(rows));
     }
   }
 
   /**
    * Multiplies the columns from {@code column} on with their panel. The product of the first panel
    * replaces the result; the others add to it.
+   *
+   * @param result its rows follow each other, as in a panel
    */
-  void multiply(int rows, int column, AlignedFloats panel, Block result) {
-    int at = column / DEPTH;
-    float[][] sums = result.matrix().rows();
-    int first = result.firstRow();
-    int to = result.column();
-    for (int row = 0; row < rows; row++) {
-      int[] bounds = starts[row];
-      SparsePanel.addRows(
-          values[row],
-          places[row],
-          bounds[at],
-          bounds[at + 1],
-          panel,
-          sums[first + row],
-          to,
-          at > 0);
-    }
-  }
-
-  /** The same for a result whose rows follow each other, as in a panel. */
   void multiply(int rows, int column, AlignedFloats panel, AlignedFloats result) {
-    int at = column / DEPTH;
-    for (int row = 0; row < rows; row++) {
-      int[] bounds = starts[row];
+    Part part = parts[column / DEPTH];
+    for (int i = 0; i < rows; i++) {
       SparsePanel.addRows(
-          values[row],
-          places[row],
-          bounds[at],
-          bounds[at + 1],
+          part.values,
+          part.places,
+          part.starts[i],
+          part.ends[i],
           panel,
           result.array,
-          result.origin + row * WIDTH,
-          at > 0);
+          result.origin + i * WIDTH,
+          column > 0);
     }
   }
 }

@@ -74,7 +74,7 @@ public final class Splitter {
     threads.forEach(1, only -> work.run());
   }
 
-  private static final class CallingThread implements Threads {
+  static final class CallingThread implements Threads {
     @Override
     public int free() {
       return 1;

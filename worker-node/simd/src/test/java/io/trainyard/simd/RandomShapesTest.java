@@ -2,6 +2,7 @@ package io.trainyard.simd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.trainyard.simd.SimdNetwork.LearningMemory;
 import io.trainyard.simd.optimizer.OptimizerStep;
@@ -37,6 +38,28 @@ class RandomShapesTest {
             layers.addDense(last, false);
           });
     }
+  }
+
+  /** A sparse input is sorted beside the loss. */
+  @Test
+  void denseLayersWithFewOutputs() {
+    for (int i = 0; i < NETWORKS; i++) {
+      int inputs = size(500);
+      int units = SparsePanel.DEPTH + i % 2 * size(70);
+      int last = size(DenseLayer.UNIT_STEP);
+      check(
+          List.of(inputs),
+          (inputs + 1) * units + (units + 1) * last,
+          layers -> {
+            layers.addDense(units, true);
+            layers.addDense(last, false);
+          });
+    }
+  }
+
+  @Test
+  void theWarmUpKeepsWithinBounds() {
+    assertThatNoException().isThrownBy(SimdWarmUp::run);
   }
 
   @Test

@@ -76,8 +76,8 @@ public final class NativeRuntime {
     return report;
   }
 
-  /** The part of the warm-up that needs no native libraries, so a run may begin meanwhile. */
-  public static void warmUpProducts() {
+  /** A warm-up that needs no native libraries, so a run may begin meanwhile. */
+  public static void warmUpLayers() {
     if (SimdAvailability.isAvailable()) {
       SimdWarmUp.run();
     }

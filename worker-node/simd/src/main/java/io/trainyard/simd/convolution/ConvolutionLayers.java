@@ -87,7 +87,7 @@ public final class ConvolutionLayers implements Layer {
   }
 
   @Override
-  public long heapNumbersOfThreads(int count) {
+  public long extraHeapNumbers(int count) {
     // A stack's backward pass keeps two copies of each input, and 20 pixels for each window.
     long copies = shapes.stream().mapToLong(s -> 2L * s.inputs() + 20L * s.windows()).sum();
     return (shares(count) - 1) * heapNumbers(1) + shares(count) * copies;

@@ -27,13 +27,24 @@ public final class UpdateFormula {
   public record Numbers(
       float[] values, int firstValue, float[] state, int firstMean, int firstSquare) {}
 
-  public UpdateFormula(OptimizerStep step, Group group, int items, boolean weights) {
+  private UpdateFormula(
+      OptimizerStep step, Group group, double correction, int items, boolean weights) {
     double learningRate = step.learningRate() * group.rateFactor();
     this.rule = step.rule();
     this.perItem = 1f / items;
-    this.rate = (float) (learningRate * biasCorrection(step));
+    this.rate = (float) (learningRate * correction);
     this.l2 = weights ? (float) step.l2() : 0;
     this.kept = weights ? (float) (1 - learningRate * step.decay()) : 1;
+  }
+
+  /** One for each group of the step. */
+  public static UpdateFormula[] of(OptimizerStep step, int items, boolean weights) {
+    double correction = biasCorrection(step);
+    UpdateFormula[] all = new UpdateFormula[step.groups().size()];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = new UpdateFormula(step, step.groups().get(i), correction, items, weights);
+    }
+    return all;
   }
 
   /** Adam's moments start at zero. StrictMath gives the same bits on every computer. */
@@ -47,7 +58,7 @@ public final class UpdateFormula {
 
   /** Changes whole vectors in place. */
   public void apply(float[] gradients, int from, Numbers numbers, int length) {
-    if (rule instanceof Adam adam) {
+    if (rule instanceof Adam adam && length > 0) {
       stepByMoments(gradients, from, numbers, length, adam);
     } else if (rule instanceof Nesterov nesterov) {
       stepByVelocity(gradients, from, numbers, length, (float) nesterov.momentum());
@@ -61,25 +72,35 @@ public final class UpdateFormula {
     float epsilon = (float) adam.epsilon();
     float share = 1f / (float) adam.parts();
     FloatVector ofItem = FloatVector.broadcast(FLOATS, perItem);
+    // The slow root and division of a vector follow in the next turn, when its moments are known.
+    // The first turn subtracts zero.
+    int previous = at.firstValue;
+    FloatVector previousValue = FloatVector.fromArray(FLOATS, at.values, previous);
+    FloatVector mean = FloatVector.zero(FLOATS);
+    FloatVector square = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < length; i += LANES) {
+      previousValue
+          .sub(mean.mul(rate).div(square.sqrt().add(epsilon)))
+          .intoArray(at.values, previous);
       FloatVector value = FloatVector.fromArray(FLOATS, at.values, at.firstValue + i);
       FloatVector gradient =
           FloatVector.fromArray(FLOATS, gradients, from + i).fma(ofItem, value.mul(l2));
       gradient = gradient.blend(0f, gradient.abs().lt(SMALLEST));
-      FloatVector mean = FloatVector.fromArray(FLOATS, at.state, at.firstMean + i).mul(beta1);
+      mean = FloatVector.fromArray(FLOATS, at.state, at.firstMean + i).mul(beta1);
       mean = mean.add(gradient.mul(1 - beta1));
-      FloatVector square = FloatVector.fromArray(FLOATS, at.state, at.firstSquare + i).mul(beta2);
+      square = FloatVector.fromArray(FLOATS, at.state, at.firstSquare + i).mul(beta2);
       square = gradient.fma(gradient.mul((1 - beta2) * share), square);
       square = mean.fma(mean.mul((1 - beta2) * (1 - share)), square);
       mean = mean.blend(0f, mean.abs().lt(SMALLEST));
       square = square.blend(0f, square.lt(SMALLEST * SMALLEST));
       mean.intoArray(at.state, at.firstMean + i);
       square.intoArray(at.state, at.firstSquare + i);
-      value = value.mul(kept).blend(0f, value.abs().lt(SMALLEST));
-      value
-          .sub(mean.mul(rate).div(square.sqrt().add(epsilon)))
-          .intoArray(at.values, at.firstValue + i);
+      previousValue = value.mul(kept).blend(0f, value.abs().lt(SMALLEST));
+      previous = at.firstValue + i;
     }
+    previousValue
+        .sub(mean.mul(rate).div(square.sqrt().add(epsilon)))
+        .intoArray(at.values, previous);
   }
 
   private void stepByVelocity(float[] gradients, int from, Numbers at, int length, float momentum) {

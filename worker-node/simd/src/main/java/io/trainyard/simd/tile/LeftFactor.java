@@ -1,8 +1,8 @@
 package io.trainyard.simd.tile;
 
 /**
- * The left factor of a product with {@link Panels}. Its numbers are packed into one array, because
- * with an array for each row, the innermost loops would run out of registers.
+ * The left factor of a product with {@link io.trainyard.simd.Panels}. Its numbers are packed into
+ * one array, because with an array for each row, the innermost loops would run out of registers.
  */
 @FunctionalInterface
 public interface LeftFactor {
