@@ -60,6 +60,7 @@ flags=(
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"
   -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=10000000
+  -XX:Tier3InvokeNotifyFreqLog=13 -XX:Tier3BackedgeNotifyFreqLog=19
   -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
   -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1
   -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002

@@ -64,6 +64,7 @@ final class MasterNode {
   private final ScheduledExecutorService masterThread;
   private final SystemScheduler timer;
   private final ExecutorService ingestThreads;
+  private volatile Runnable requestTick = () -> {};
 
   private MasterNode(NodeConfig config, NodeResources nodeResources) {
     this.config = config;
@@ -198,11 +199,20 @@ final class MasterNode {
                     Partition.HEARTBEATS,
                     id,
                     new Heartbeat.Probe(id, number, offset, shared.clock().instant())),
-            new BackgroundDatasetLookup(datasets, ingestThreads, timer),
+            new BackgroundDatasetLookup(datasets, this::lookUpAndTick, timer),
             weights,
             () -> ThreadLocalRandom.current().nextDouble(),
             demand::isMetInTime);
     return new MasterCore(masterId, dependencies);
+  }
+
+  /** A queued run waits for the answer, and need not wait for the next regular tick as well. */
+  private void lookUpAndTick(Runnable lookUp) {
+    ingestThreads.execute(
+        () -> {
+          lookUp.run();
+          requestTick.run();
+        });
   }
 
   private RecordSender sender(String purpose, Duration delivery) {
@@ -218,6 +228,7 @@ final class MasterNode {
               core.tick();
               demand.update(shared.journal().registry(), core.workers().countUp());
             });
+    requestTick = tickTask::runSoon;
     shared
         .journal()
         .listen(new MasterMeters(shared.meters(), shared.journal(), shared.journal()::lag, core));

@@ -111,6 +111,9 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:Tier4CompileThreshold=2000000",
             // Far above the others, or each method with a loop would be compiled twice.
             "-XX:Tier4BackEdgeThreshold=10000000",
+            // Fewer checks of these thresholds, because each tries all the patterns below.
+            "-XX:Tier3InvokeNotifyFreqLog=13",
+            "-XX:Tier3BackedgeNotifyFreqLog=19",
             // With these thresholds, the JVM would not yet trust the types that it has seen in the
             // Vector API when it compiles the layers, and they would stay half as fast.
             "-XX:ProfileMaturityPercentage=0",

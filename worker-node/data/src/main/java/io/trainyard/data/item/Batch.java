@@ -70,10 +70,10 @@ public final class Batch {
     copyAdded();
   }
 
-  /** Adds an item whose numbers the next {@link #copyAdded} copies. */
+  /** Adds an item whose label and numbers the next {@link #copyAdded} copies. */
   void addLater(Chunk chunk, int index) {
     uncopied.add(new Source(chunk, index));
-    addLabel(chunk, index);
+    reserveLabels(chunk);
     items++;
   }
 
@@ -103,7 +103,9 @@ public final class Batch {
   private void copy(int from, int to, @Nullable PictureAugmenter changing) {
     for (int i = from; i < to; i++) {
       Source source = uncopied.get(i);
-      int offset = (items - uncopied.size() + i) * featureOrder.length;
+      int item = items - uncopied.size() + i;
+      int offset = item * featureOrder.length;
+      copyLabel(source.chunk, source.index, item);
       if (changing != null) {
         changing.copyItem(source.chunk, source.index, featureOrder, features, offset);
       } else if (copiesInBulk) {
@@ -114,13 +116,16 @@ public final class Batch {
     }
   }
 
-  private void addLabel(Chunk chunk, int index) {
+  private void reserveLabels(Chunk chunk) {
     if (chunk.labelValues() != labelValues) {
       labelValues = chunk.labelValues();
       labels = new double[Math.multiplyExact(capacity, labelValues)];
     }
+  }
+
+  private void copyLabel(Chunk chunk, int index, int item) {
     for (int value = 0; value < labelValues; value++) {
-      labels[items * labelValues + value] = chunk.labelValue(index, value);
+      labels[item * labelValues + value] = chunk.labelValue(index, value);
     }
   }
 
@@ -136,21 +141,28 @@ public final class Batch {
 
   /** Adds an item of the numbers that the network receives, in the item's order, with label 0. */
   public void add(float[] item) {
-    int offset = items * featureOrder.length;
-    for (int i = 0; i < featureOrder.length; i++) {
-      features[offset + i] = item[featureOrder[i]];
-    }
+    copyNumbers(item);
     labels[items] = 0;
     items++;
   }
 
   /** Adds other numbers in place of those of a chunk's item, with its label. */
   void add(float[] numbers, Chunk labelled, int index) {
-    for (int i = 0; i < featureOrder.length; i++) {
-      features[items * featureOrder.length + i] = numbers[featureOrder[i]];
-    }
-    addLabel(labelled, index);
+    copyNumbers(numbers);
+    reserveLabels(labelled);
+    copyLabel(labelled, index, items);
     items++;
+  }
+
+  private void copyNumbers(float[] item) {
+    int offset = items * featureOrder.length;
+    if (copiesInBulk) {
+      System.arraycopy(item, 0, features, offset, featureOrder.length);
+      return;
+    }
+    for (int i = 0; i < featureOrder.length; i++) {
+      features[offset + i] = item[featureOrder[i]];
+    }
   }
 
   public int items() {

@@ -2,7 +2,6 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Target;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The loss of one batch. Several threads may add different items. */
@@ -30,7 +29,10 @@ final class BatchLoss {
   }
 
   Computation.Step result() {
-    return new Computation.Step(
-        Arrays.stream(losses).reduce(0, Double::sum) / batch.items(), target.score(batch, answers));
+    double sum = 0;
+    for (double loss : losses) {
+      sum += loss;
+    }
+    return new Computation.Step(sum / batch.items(), target.score(batch, answers));
   }
 }

@@ -9,6 +9,7 @@ import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetwork.LearningMemory;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.lang.ref.SoftReference;
+import java.nio.FloatBuffer;
 import java.util.Optional;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ final class SimdComputation implements Computation {
 
   /** The layers, for as long as they may have the numbers in another order. */
   private @Nullable SimdNetwork learning;
+
+  private @Nullable FloatBuffer gradient;
 
   private SimdComputation(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
@@ -98,8 +101,11 @@ final class SimdComputation implements Computation {
   }
 
   private LearningMemory memory() {
-    return new LearningMemory(
-        numbers.state().buffer(), NetworkNumbers.of(network.getFlattenedGradients()).buffer());
+    FloatBuffer state = numbers.state().buffer();
+    if (gradient == null) {
+      gradient = NetworkNumbers.of(network.getFlattenedGradients()).buffer();
+    }
+    return new LearningMemory(state, gradient);
   }
 
   private SimdNetwork layers() {

@@ -76,7 +76,9 @@ public record Classes(int count, float smoothing) implements Target {
     float largest = sums[from + mostProbable(sums, from)];
     float total = 0;
     for (int i = from; i < from + count; i++) {
-      sums[i] = (float) StrictMath.exp(sums[i] - largest);
+      float below = sums[i] - largest;
+      // The call is slow, and with two classes, this saves every other one.
+      sums[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
       total += sums[i];
     }
     for (int i = from; i < from + count; i++) {

@@ -51,8 +51,11 @@ final class FallbackNetwork implements AutoCloseable {
   /** Copies the network if it is better than the kept one. */
   void offer(long now, Optional<EvaluationResult> validation) {
     lastOffer = now;
+    if (now == 0 || !isBetter(validation)) {
+      return;
+    }
     NetworkState live = network.liveState();
-    if (now > 0 && isBetter(validation) && live.parameters().isFinite()) {
+    if (live.parameters().isFinite()) {
       close();
       keep(
           now,

@@ -10,6 +10,7 @@ import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShareLimits;
 import io.trainyard.engine.train.parallel.WorkerCounts;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -103,12 +104,14 @@ final class RoundSchedule {
   private Round round(Division division, long position) {
     long perEpoch = job.iterationsPerEpoch();
     Hyperparameters now = tally.hyperparameters();
+    List<Double> learningRates = new ArrayList<>();
+    for (long at = position, end = at + Math.min(left(), division.iterations()); at < end; at++) {
+      learningRates.add(rates.rate(now.learningRate(), at, now.epochs()));
+    }
     return new Round(
         Math.toIntExact(position / perEpoch + 1),
         position % perEpoch,
         division.weights(),
-        LongStream.range(position, position + Math.min(left(), division.iterations()))
-            .mapToObj(at -> rates.rate(now.learningRate(), at, now.epochs()))
-            .toList());
+        learningRates);
   }
 }
