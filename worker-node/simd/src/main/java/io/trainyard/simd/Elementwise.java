@@ -29,7 +29,7 @@ public final class Elementwise {
     }
   }
 
-  static void multiply(float[] factors, float[] values, int length) {
+  public static void multiply(float[] factors, float[] values, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, factors, i);
       FloatVector.fromArray(FLOATS, values, i).mul(factor).intoArray(values, i);
@@ -37,7 +37,7 @@ public final class Elementwise {
   }
 
   /** The destination may be any of the other arrays. */
-  static void multiplyAdd(
+  public static void multiplyAdd(
       float[] left, float[] right, float[] terms, float[] destination, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, right, i);

@@ -16,6 +16,7 @@ public final class Matrix {
   private static final int TRANSPOSED_AT_ONCE = 8;
 
   private float[][] rows = new float[0][];
+  private float[] spareRow = {};
   private int width;
 
   /** Makes room for this size. The numbers are lost if the matrix must grow. */
@@ -23,6 +24,7 @@ public final class Matrix {
     if (height > rows.length || columns > width) {
       width = Math.max(width, roundUp(columns, PADDING));
       rows = new float[Math.max(rows.length, roundUp(height, Tile.HEIGHT))][width];
+      spareRow = new float[width];
     }
     return this;
   }
@@ -37,12 +39,23 @@ public final class Matrix {
   }
 
   /** The live arrays, until the matrix grows. */
-  float[][] rows() {
+  public float[][] rows() {
     return rows;
   }
 
   public float[] row(int row) {
     return rows[row];
+  }
+
+  /** A matrix that shares these rows. It has padding of its own, so a product changes no others. */
+  public Matrix select(int[] indices) {
+    Matrix view = new Matrix();
+    view.width = width;
+    view.rows = new float[roundUp(indices.length, Tile.HEIGHT)][];
+    for (int row = 0; row < view.rows.length; row++) {
+      view.rows[row] = row < indices.length ? rows[indices[row]] : spareRow;
+    }
+    return view;
   }
 
   /** The part from this row and column on. */
@@ -91,7 +104,7 @@ public final class Matrix {
   }
 
   /** The upper left corner of a part of a matrix. */
-  record Block(Matrix matrix, int firstRow, int column) implements LeftFactor {
+  public record Block(Matrix matrix, int firstRow, int column) implements LeftFactor {
     @Override
     public void pack(int first, int rows, int firstColumn, int columns, float[] packed) {
       for (int row = 0; row < rows; row++) {

@@ -44,7 +44,7 @@ public final class Panels {
   }
 
   /** Takes the transpose of a block of this size as the factor. */
-  void packTransposed(Block source, int rows, int columns, Splitter splitter) {
+  public void packTransposed(Block source, int rows, int columns, Splitter splitter) {
     reserve(columns, rows);
     int used = ((columns - 1) / depth + 1) * across;
     splitter.forEachRow(used, 4L * depth * WIDTH, panel -> packPanel(source, panel));

@@ -8,7 +8,7 @@ public final class Splitter {
   public static final Splitter NONE = new Splitter(new CallingThread());
 
   /** Costs are in copies of a number. In that time, a core makes so many multiplications. */
-  static final int PRODUCTS_PER_COPY = 8;
+  public static final int PRODUCTS_PER_COPY = 8;
 
   /** About 20 microseconds. Handing over less, with its cache misses, gains nothing. */
   private static final long LEAST_COST = 100_000;
@@ -24,7 +24,7 @@ public final class Splitter {
     void compute(int from, int to);
   }
 
-  Splitter(Threads threads) {
+  public Splitter(Threads threads) {
     this.threads = threads;
   }
 
@@ -52,7 +52,7 @@ public final class Splitter {
   }
 
   /** For rows that do not depend on each other. */
-  void forEachRow(int rows, long costEach, IntConsumer row) {
+  public void forEachRow(int rows, long costEach, IntConsumer row) {
     split(
         rows,
         1,

@@ -6,7 +6,7 @@ import io.trainyard.simd.tile.LeftFactor;
 import io.trainyard.simd.tile.Tile;
 
 /** The transpose of a block, as a left factor. */
-record Transposed(Matrix.Block block) implements LeftFactor {
+public record Transposed(Matrix.Block block) implements LeftFactor {
   @Override
   public void pack(int firstRow, int rows, int firstColumn, int columns, float[] packed) {
     Matrix.Block part =

@@ -135,7 +135,7 @@ class RandomShapesTest {
     for (int i = 0; i < 2; i++) {
       SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(results.get(i)), item);
       layers.accept(builder);
-      SimdNetwork network = builder.build(new SimdNetworkTest.Backwards(1 + i * size(8)));
+      SimdNetwork network = builder.build(new Backwards(1 + i * size(8)));
       // On a new thread, because the working memory of a larger network would hide a fault.
       CompletableFuture.runAsync(
               () -> learn(network, parameters, batches, inputs), task -> new Thread(task).start())

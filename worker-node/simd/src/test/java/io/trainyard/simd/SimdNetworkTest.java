@@ -9,8 +9,6 @@ import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,14 +100,6 @@ class SimdNetworkTest {
     }
 
     assertThat(moments.get(1)).isCloseTo(2, within(0.4f));
-  }
-
-  /** Does the last piece first, so that a piece that writes into the next one is noticed. */
-  record Backwards(int free) implements Threads {
-    @Override
-    public void forEach(int pieces, IntConsumer piece) {
-      IntStream.range(0, pieces).forEach(i -> piece.accept(free == 1 ? i : pieces - 1 - i));
-    }
   }
 
   private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {

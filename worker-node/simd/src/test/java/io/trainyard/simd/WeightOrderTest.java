@@ -70,7 +70,7 @@ class WeightOrderTest {
       SimdNetworkBuilder builder = new SimdNetworkBuilder(values, List.of(INPUTS));
       builder.addDense(128, true);
       builder.addDense(3, false);
-      network = builder.build(new SimdNetworkTest.Backwards(3));
+      network = builder.build(new Backwards(3));
     }
 
     float[] learnAndPredict(float[] batch, OptimizerStep step) {

@@ -20,6 +20,11 @@ public final class FineTuningRecipe {
   private static final int BATCH_SIZE = 16;
   private static final double LEARNING_RATE = 0.001;
 
+  /** Of the usual epochs, for the head from which a fine-tuning starts. */
+  private static final double HEAD_SHARE = 0.3;
+
+  private static final double HEAD_RATE = 0.002;
+
   /** They say what the head is and what it answers, and not how it learns. */
   private static final Set<String> SHARED_SETTINGS =
       Set.of(ENCODER.key(), UNITS.key(), ANSWER.key(), CLASS_WEIGHTS.key());
@@ -50,6 +55,19 @@ public final class FineTuningRecipe {
         usual.learningRate(),
         tuned.seed(),
         HyperparameterValidation.merged(usual.additional(), shared(tuned)));
+  }
+
+  /**
+   * Shortens the {@link #frozen} settings. A head that knows its items by heart leaves the encoder
+   * no errors to learn from.
+   */
+  public static Hyperparameters firstHead(Hyperparameters frozen) {
+    return new Hyperparameters(
+        (int) Math.round(HEAD_SHARE * frozen.epochs()),
+        frozen.batchSize(),
+        HEAD_RATE,
+        frozen.seed(),
+        frozen.additional());
   }
 
   private static Map<String, Object> shared(Hyperparameters settings) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.Parameter;
+import io.trainyard.simd.transformer.AdaptedLinear;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,15 +12,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * What fine-tuning has learned (LoRA; Hu et al., 2021). A linear layer with the frozen weights W
- * gives x Wᵀ + {@value #SCALE} x downᵀ up. Stored models rely on the layers, their order, the rank
- * and the scale.
+ * What fine-tuning has learned (LoRA; Hu et al., 2021). Each {@link AdaptedLinear} has the factors
+ * down and up. Stored models rely on the layers, their order, the rank and the scale.
  */
 public record Adapters(Encoder encoder, FloatArray values) {
-  static final float SCALE = 2;
-  static final String DOWN = ".down";
+
+  public static final String DOWN = ".down";
   static final String UP = ".up";
-  private static final int RANK = 8;
+  private static final int RANK = AdaptedLinear.RANK;
 
   /** The hidden layer of a transformer's block is so many times as wide as a token. */
   private static final int EXPANSION = 4;

@@ -4,7 +4,6 @@ import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.encoder.EncoderArchitecture.TokenGraph;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxGraph;
-import io.trainyard.engine.graph.Padding;
 import io.trainyard.engine.graph.TensorType;
 import java.util.List;
 
@@ -29,13 +28,15 @@ final class BertGraph {
   /** Fills a row of tokens behind a text's end. */
   static final long PADDING = -1;
 
-  private static final int HEADS = 12;
-  private static final float EPSILON = 1e-12f;
+  static final int HEADS = 12;
+  static final float EPSILON = 1e-12f;
 
   /** Leaves padding no share in a softmax. */
   private static final double IGNORED = 1e9;
 
-  private static final String WORDS = "embeddings.word_embeddings.weight";
+  static final String TYPES = "embeddings.token_type_embeddings.weight";
+  static final String POSITIONS = "embeddings.position_embeddings.weight";
+  static final String WORDS = "embeddings.word_embeddings.weight";
 
   private final SafetensorsFile weights;
   private final OnnxGraph graph;
@@ -58,30 +59,21 @@ final class BertGraph {
         graph.apply("Mul", graph.apply("Sub", present, graph.number(1)), graph.number(IGNORED));
     String bias = graph.reshape(penalty, 0, 1, 1, -1);
     String inHeads = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
-    Padding padding = weights.isLearning() ? Padding.of(graph, present) : null;
-    Tokens first = new Tokens(firstState(ids, shape), inHeads, padding);
-    String state = first.unpadded(first.rows());
+    String state = firstState(ids, shape);
     for (int layer = 0; weights.has("encoder.layer." + layer + ".output.dense.bias"); layer++) {
-      state = block("encoder.layer." + layer, new Tokens(state, inHeads, padding), bias);
+      state = block("encoder.layer." + layer, new Tokens(state, inHeads), bias);
     }
-    String texts =
-        graph.apply("Reshape", first.padded(state), graph.concat(0, shape, graph.integers(width)));
+    String texts = graph.apply("Reshape", state, graph.concat(0, shape, graph.integers(width)));
     // Not ReduceSum, whose order of additions depends on the number of texts.
-    String sums = graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts);
-    graph.withGradient(
-        texts, sums, gradient -> graph.apply("Mul", gradient, graph.reshape(present, 0, -1, 1)));
-    return graph.reshape(sums, -1, width);
+    return graph.reshape(graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts), -1, width);
   }
 
   private String firstState(String ids, String shape) {
     String words = graph.apply("Gather", weights.tensor(WORDS), ids);
-    String type = graph.slice(weights.tensor("embeddings.token_type_embeddings.weight"), 0, 0, 1);
+    String type = graph.slice(weights.tensor(TYPES), 0, 0, 1);
     String positions =
         graph.apply(
-            "Slice",
-            weights.tensor("embeddings.position_embeddings.weight"),
-            graph.integers(0),
-            graph.slice(shape, 0, 1, 2));
+            "Slice", weights.tensor(POSITIONS), graph.integers(0), graph.slice(shape, 0, 1, 2));
     String sum = graph.apply("Add", graph.apply("Add", words, type), positions);
     return layers.layerNorm("embeddings.LayerNorm", graph.reshape(sum, -1, width), EPSILON);
   }

@@ -36,8 +36,8 @@ final class Dinov2Graph {
           (weights, pictures, rows, columns) ->
               new Dinov2Graph(weights, rows, columns).add(pictures));
 
-  private static final int HEADS = 6;
-  private static final float EPSILON = 1e-6f;
+  static final int HEADS = 6;
+  static final float EPSILON = 1e-6f;
   private static final String POSITIONS = "embeddings.position_embeddings";
 
   private final SafetensorsFile weights;
@@ -61,20 +61,16 @@ final class Dinov2Graph {
 
   /** Takes normalised pictures, channels first. */
   String add(String pictures) {
-    return tail(trunk(pictures));
+    return layers.layerNorm("layernorm", blocks(pictures, BLOCKS), EPSILON);
   }
 
   String trunk(String pictures) {
-    return blocks(tokens(pictures), 0, FROZEN_BLOCKS);
+    return blocks(pictures, FROZEN_BLOCKS);
   }
 
-  String tail(String trunk) {
-    return layers.layerNorm("layernorm", blocks(trunk, FROZEN_BLOCKS, BLOCKS), EPSILON);
-  }
-
-  private String blocks(String input, int first, int end) {
-    String state = graph.reshape(input, -1, width);
-    for (int layer = first; layer < end && hasLayer(layer); layer++) {
+  private String blocks(String pictures, int end) {
+    String state = graph.reshape(tokens(pictures), -1, width);
+    for (int layer = 0; layer < end && hasLayer(layer); layer++) {
       state = block("encoder.layer." + layer, state, !hasLayer(layer + 1));
     }
     return state;
@@ -135,10 +131,7 @@ final class Dinov2Graph {
 
   private String classTokens(String state) {
     String items = graph.reshape(state, -1, (long) tokens * width);
-    return graph.withGradient(
-        items,
-        graph.slice(items, 1, 0, width),
-        gradient -> graph.apply("Pad", gradient, graph.integers(0, 0, 0, (tokens - 1L) * width)));
+    return graph.slice(items, 1, 0, width);
   }
 
   private String addScaled(String state, String change, String scale) {

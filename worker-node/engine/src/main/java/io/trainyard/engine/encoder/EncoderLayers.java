@@ -2,7 +2,7 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
-import io.trainyard.engine.graph.Padding;
+import io.trainyard.simd.transformer.AdaptedLinear;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,25 +24,13 @@ final class EncoderLayers {
     List<String> inputs = new ArrayList<>(withWeights(layer, rows));
     String down = weights.adapter(layer + Adapters.DOWN);
     String up = weights.adapter(layer + Adapters.UP);
-    if (down == null || up == null) {
-      return timesTransposed(inputs);
+    if (down != null && up != null) {
+      // The runtime computes this sum of constants once, when it loads the graph.
+      String scaled = graph.apply("Mul", up, graph.number(AdaptedLinear.SCALE));
+      inputs.set(
+          1,
+          graph.add("Gemm", List.of(scaled, down, inputs.get(1)), OnnxAttribute.of("transA", 1)));
     }
-    String scale = graph.number(Adapters.SCALE);
-    if (weights.isLearning()) {
-      String narrow = graph.apply("Mul", timesTransposed(List.of(rows, down)), scale);
-      return graph.apply("Gemm", narrow, up, timesTransposed(inputs));
-    }
-    // The runtime computes this sum of constants once, when it loads the graph.
-    inputs.set(
-        1,
-        graph.add(
-            "Gemm",
-            List.of(graph.apply("Mul", up, scale), down, inputs.get(1)),
-            OnnxAttribute.of("transA", 1)));
-    return timesTransposed(inputs);
-  }
-
-  private String timesTransposed(List<String> inputs) {
     return graph.add("Gemm", inputs, OnnxAttribute.of("transB", 1));
   }
 
@@ -60,9 +48,6 @@ final class EncoderLayers {
 
   /** In the order of operations that ONNX Runtime fuses into one. */
   String gelu(String rows) {
-    if (weights.isLearning()) {
-      return geluWithGradient(rows);
-    }
     String erf = graph.apply("Erf", graph.apply("Div", rows, graph.number(Math.sqrt(2))));
     return graph.apply(
         "Mul",
@@ -70,43 +55,12 @@ final class EncoderLayers {
         graph.number(0.5));
   }
 
-  /** GELU is x Φ(x), and its slope Φ(x) + x φ(x). */
-  private String geluWithGradient(String rows) {
-    String scaled = graph.apply("Mul", rows, graph.number(Math.sqrt(0.5)));
-    // One pass for (1 + erf) / 2.
-    String share =
-        graph.add(
-            "HardSigmoid",
-            List.of(graph.apply("Erf", scaled)),
-            OnnxAttribute.ofFloat("alpha", 0.5f));
-    String exponent =
-        graph.apply(
-            "Sub", graph.number(-Math.log(2 * Math.PI) / 2), graph.apply("Mul", scaled, scaled));
-    String slope =
-        graph.apply("Add", graph.apply("Mul", graph.apply("Exp", exponent), rows), share);
-    return graph.withGradient(
-        rows, graph.apply("Mul", rows, share), gradient -> graph.apply("Mul", gradient, slope));
-  }
-
   /**
    * Rows of tokens on one side of an attention layer.
    *
    * @param shape a tensor with the numbers of items, tokens, heads, and numbers in a head
-   * @param padding null if the rows include it
    */
-  record Tokens(String rows, String shape, @Nullable Padding padding) {
-    Tokens(String rows, String shape) {
-      this(rows, shape, null);
-    }
-
-    String padded(String some) {
-      return padding == null ? some : padding.add(some);
-    }
-
-    String unpadded(String some) {
-      return padding == null ? some : padding.remove(some);
-    }
-  }
+  record Tokens(String rows, String shape) {}
 
   /**
    * Returns a row for each of the asking tokens.
@@ -129,13 +83,12 @@ final class EncoderLayers {
     String scores = graph.apply("Mul", graph.apply("MatMul", queries, keys), scale);
     String shares =
         graph.apply("Softmax", bias == null ? scores : graph.apply("Add", scores, bias));
-    return asking.unpadded(
-        graph.reshape(
-            graph.transpose(graph.apply("MatMul", shares, values), 0, 2, 1, 3), -1, width));
+    return graph.reshape(
+        graph.transpose(graph.apply("MatMul", shares, values), 0, 2, 1, 3), -1, width);
   }
 
   private String inHeads(String layer, Tokens tokens) {
-    return graph.apply("Reshape", tokens.padded(linear(layer, tokens.rows())), tokens.shape());
+    return graph.apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
   }
 
   /** Gives each row this length; a row of zeros stays. */

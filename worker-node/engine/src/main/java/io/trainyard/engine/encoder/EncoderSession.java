@@ -19,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a graph with one input and one output on the calling thread. Several may call it. */
-public final class EncoderSession implements AutoCloseable {
+final class EncoderSession implements AutoCloseable {
   private static final String INPUT = "input";
 
   private final OrtEnvironment runtime;
@@ -49,11 +49,7 @@ public final class EncoderSession implements AutoCloseable {
   static EncoderSession open(OnnxGraph graph, @Nullable Path folder, String embeddings, int size)
       throws IOException {
     graph.output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
-    return new EncoderSession(runtime(), load(graph.toModel("", Map.of()).toByteArray(), folder));
-  }
-
-  /** Loads any graph, to compute on the threads that call it. */
-  public static OrtSession load(byte[] model, @Nullable Path folder) throws IOException {
+    byte[] model = graph.toModel("", Map.of()).toByteArray();
     OrtEnvironment runtime = runtime();
     try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
       runtime.setTelemetry(false);
@@ -66,7 +62,7 @@ public final class EncoderSession implements AutoCloseable {
         options.addConfigEntry(
             "session.model_external_initializers_file_folder_path", folder.toString());
       }
-      return runtime.createSession(model, options);
+      return new EncoderSession(runtime, runtime.createSession(model, options));
     } catch (OrtException e) {
       throw new IOException("The encoder cannot be loaded: " + e.getMessage(), e);
     }
@@ -112,7 +108,7 @@ public final class EncoderSession implements AutoCloseable {
     }
   }
 
-  public static TrainyardException failure(OrtException e) {
+  private static TrainyardException failure(OrtException e) {
     return new TrainyardException(ErrorCode.INTERNAL, "The encoder failed: " + e.getMessage(), e);
   }
 }

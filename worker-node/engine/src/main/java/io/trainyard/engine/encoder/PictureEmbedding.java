@@ -88,11 +88,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   private String add(SafetensorsFile weights, String pixels) {
     String normal = normalised(weights.graph(), pixels);
-    return withUsualLength(
-        weights, architecture().graph().add(weights, normal, scaled(0), scaled(1)));
-  }
-
-  String withUsualLength(SafetensorsFile weights, String embeddings) {
+    String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
     return new EncoderLayers(weights).withLength(embeddings, Math.sqrt(size()));
   }
 

@@ -1,10 +1,13 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** An {@link Embedding} in two parts: a frozen trunk, and a tail whose {@link Adapters} learn. */
 public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncoder {
@@ -42,17 +45,33 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
     return false;
   }
 
+  default int[] usedInputs() {
+    return IntStream.range(0, whole().size()).filter(input -> !ignores(input)).toArray();
+  }
+
   /** Blocking. */
   Embedder openTrunk(WeightsSource weights) throws IOException;
 
+  Tail tail();
+
+  /** The tokens of each text or picture of an item, as they enter the tail. */
+  List<float[]> sequences(float[] ofTrunk, TensorFile weights);
+
+  /** How many of the trunk's first numbers go straight to the head, before the embeddings. */
+  default int plainNumbers() {
+    return 0;
+  }
+
   /**
-   * Adds the tail to a graph that refers to the file of weights.
+   * What a {@link Transformer} needs beside the linear layers that have {@link Adapters}, by the
+   * names in the file of weights.
    *
-   * @param trunk (item, number)
-   * @param parameters tensors by name, which include the adapters
-   * @return what the head receives: (item, number)
+   * @param scales for some linear layers, the tensor that multiplies their outputs
    */
-  String addTail(
-      OnnxGraph graph, String trunk, WeightsSource weights, Map<String, String> parameters)
-      throws IOException;
+  record Tail(
+      Transformer.Style style,
+      int heads,
+      float epsilon,
+      List<String> norms,
+      Map<String, String> scales) {}
 }

@@ -1,8 +1,12 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** DINOv2, whose trunk gives the tokens behind its frozen blocks. */
@@ -41,11 +45,22 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   }
 
   @Override
-  public String addTail(
-      OnnxGraph graph, String trunk, WeightsSource weights, Map<String, String> parameters)
-      throws IOException {
-    SafetensorsFile file = SafetensorsFile.learningIn(graph, weights, encoder(), parameters);
-    return whole.withUsualLength(file, layers(file).tail(trunk));
+  public Tail tail() {
+    List<String> norms = new ArrayList<>();
+    Map<String, String> scales = new HashMap<>();
+    for (int block = Dinov2Graph.FROZEN_BLOCKS; block < Dinov2Graph.BLOCKS; block++) {
+      String name = "encoder.layer." + block;
+      norms.addAll(List.of(name + ".norm1", name + ".norm2"));
+      scales.put(name + ".attention.output.dense", name + ".layer_scale1.lambda1");
+      scales.put(name + ".mlp.fc2", name + ".layer_scale2.lambda1");
+    }
+    norms.add("layernorm");
+    return new Tail(Transformer.Style.VIT, Dinov2Graph.HEADS, Dinov2Graph.EPSILON, norms, scales);
+  }
+
+  @Override
+  public List<float[]> sequences(float[] ofTrunk, TensorFile weights) {
+    return List.of(ofTrunk);
   }
 
   private Dinov2Graph layers(SafetensorsFile file) {

@@ -2,9 +2,8 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.engine.graph.OnnxAttribute;
-import io.trainyard.engine.graph.OnnxGraph;
-import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,24 +74,41 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public String addTail(
-      OnnxGraph graph, String trunk, WeightsSource weights, Map<String, String> parameters)
-      throws IOException {
-    SafetensorsFile file = SafetensorsFile.learningIn(graph, weights, encoder(), parameters);
-    String numbers = graph.slice(trunk, 1, 0, firstId(0));
-    List<String> parts =
-        new ArrayList<>(
-            List.of(graph.apply("Pad", numbers, graph.integers(0, 0, 0, HashedWords.SIZE))));
-    for (int text = 0; text < whole.table().texts().size(); text++) {
-      String ids = upToLongest(graph, graph.slice(trunk, 1, firstId(text), firstId(text + 1)));
-      parts.add(SentenceEncoder.add(encoder, file, graph.cast(ids, TensorType.INT64)));
+  public Tail tail() {
+    List<String> norms = new ArrayList<>(List.of("embeddings.LayerNorm"));
+    int blocks = EncoderArchitecture.of(encoder, EncoderArchitecture.ForTexts.class).layers();
+    for (int block = 0; block < blocks; block++) {
+      String name = "encoder.layer." + block;
+      norms.addAll(List.of(name + ".attention.output.LayerNorm", name + ".output.LayerNorm"));
     }
-    return graph.concat(1, parts);
+    return new Tail(Transformer.Style.BERT, BertGraph.HEADS, BertGraph.EPSILON, norms, Map.of());
   }
 
-  private static String upToLongest(OnnxGraph graph, String ids) {
-    String largest = graph.reshape(graph.apply("ReduceMax", ids, graph.integers(0)), -1);
-    String used = graph.apply("Greater", largest, graph.number(BertGraph.PADDING));
-    return graph.add("Compress", List.of(ids, used), OnnxAttribute.of("axis", 1));
+  @Override
+  public int plainNumbers() {
+    return firstId(0);
+  }
+
+  @Override
+  public List<float[]> sequences(float[] ofTrunk, TensorFile weights) {
+    return IntStream.range(0, whole.table().texts().size())
+        .mapToObj(text -> IntStream.range(firstId(text), firstId(text + 1)))
+        .map(places -> places.map(at -> (int) ofTrunk[at]).takeWhile(id -> id >= 0).toArray())
+        .map(ids -> embed(ids, weights))
+        .toList();
+  }
+
+  /** The vocabulary stays in its file, because it can take 400 MB. */
+  private float[] embed(int[] ids, TensorFile weights) {
+    int width = encoder.embeddingSize();
+    float[] tokens = weights.readRows(BertGraph.WORDS, width, ids);
+    float[] type = weights.readRows(BertGraph.TYPES, width, 0);
+    float[] positions = weights.readRows(BertGraph.POSITIONS, tokens.length, 0);
+    for (int at = 0; at < tokens.length; at += width) {
+      for (int i = 0; i < width; i++) {
+        tokens[at + i] += type[i] + positions[at + i];
+      }
+    }
+    return tokens;
   }
 }

@@ -6,9 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import onnx.Onnx.AttributeProto;
 import onnx.Onnx.GraphProto;
 import onnx.Onnx.ModelProto;
@@ -34,7 +32,6 @@ public final class OnnxGraph {
   private final Set<String> names = new HashSet<>();
   private final Map<String, Integer> repetitions = new HashMap<>();
 
-  private final Map<String, Backpropagation.Rule> gradientRules = new HashMap<>();
   private final int format;
   private final int operators;
 
@@ -82,24 +79,6 @@ public final class OnnxGraph {
   /** The same for an operator without attributes. */
   public String apply(String operator, String... inputs) {
     return add(operator, List.of(inputs));
-  }
-
-  /**
-   * Tells {@link Backpropagation} how to pass several nodes at once, and returns their output.
-   *
-   * @param backward turns the gradient of the output into that of the input
-   */
-  public String withGradient(String input, String output, UnaryOperator<String> backward) {
-    gradientRules.put(output, new Backpropagation.Rule(input, backward));
-    return output;
-  }
-
-  Optional<Backpropagation.Rule> gradientRule(String output) {
-    return Optional.ofNullable(gradientRules.get(output));
-  }
-
-  List<NodeProto> nodes() {
-    return List.copyOf(graph.getNodeList());
   }
 
   public String cast(String tensor, TensorType type) {

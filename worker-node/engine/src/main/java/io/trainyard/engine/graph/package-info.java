@@ -1,4 +1,4 @@
-/** Builds ONNX graphs. */
+/** Builds ONNX graphs, and names and reads their tensors. */
 @NullMarked
 package io.trainyard.engine.graph;
 

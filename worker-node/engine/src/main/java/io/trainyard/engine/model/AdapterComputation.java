@@ -3,7 +3,9 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.graph.Parameter;
+import io.trainyard.engine.tuning.ImportanceSampling;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.simd.ParameterUpdate;
 import io.trainyard.simd.optimizer.OptimizerStep;
@@ -61,8 +63,14 @@ final class AdapterComputation implements Computation {
   public Step learn(Batch batch, Settings settings) {
     encoder.setParameters(numbers.parameters().toArray());
     BatchLoss loss = new BatchLoss(layout.target(), batch, settings.classWeights());
+    int[] positions = positions(batch);
     float[] gradient =
-        encoder.gradient(positions(batch), (output, item) -> loss.backward(item, output));
+        encoder.gradient(
+            positions,
+            (output, item) -> {
+              loss.backward(item, output);
+              ImportanceSampling.apply(output, SeedMixer.mix(settings.seed(), positions[item]));
+            });
     clip(gradient, LARGEST_NORM * batch.items());
     OptimizerStep step =
         optimizer.step(

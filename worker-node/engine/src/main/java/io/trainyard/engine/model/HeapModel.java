@@ -6,6 +6,7 @@ import io.trainyard.engine.architecture.DenseArchitecture;
 import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;

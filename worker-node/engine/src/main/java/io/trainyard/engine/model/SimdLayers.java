@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;
 import io.trainyard.simd.SmoothActivation;

@@ -4,7 +4,6 @@ import io.trainyard.engine.encoder.SplitEncoder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Keeps the head's outputs for each item, followed by those of its inputs that are not always zero.
@@ -18,7 +17,7 @@ final class AnswerCache implements AutoCloseable {
   AnswerCache(RandomAccessFile file, SplitEncoder encoder, int outputs) {
     this.outputs = outputs;
     this.inputs = encoder.whole().size();
-    this.used = IntStream.range(0, inputs).filter(input -> !encoder.ignores(input)).toArray();
+    this.used = encoder.usedInputs();
     this.rows = new RowCache(file, size());
   }
 
@@ -28,14 +27,6 @@ final class AnswerCache implements AutoCloseable {
 
   RowCache rows() {
     return rows;
-  }
-
-  void put(int position, float[] ofHead, float[] features) {
-    float[] row = Arrays.copyOf(ofHead, size());
-    for (int i = 0; i < used.length; i++) {
-      row[outputs + i] = features[used[i]];
-    }
-    rows.put(position, row);
   }
 
   float[] outputs(float[] row) {

@@ -18,12 +18,9 @@ import java.util.stream.Stream;
 @SuppressWarnings("ArrayRecordComponent")
 record MicroBatch(int[] items, float[][] trunk) {
   /** With fewer, a product mostly waits for its weights to come from memory. */
-  private static final int FEWEST_TOKENS = 80;
+  private static final int FEWEST_TOKENS = 176;
 
-  /**
-   * Divides consecutive items, from this place on, into parts with about equally many tokens. Those
-   * of a part have similar lengths, which saves padding.
-   */
+  /** Divides consecutive items, from this place on, into parts with about equally many tokens. */
   static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> counter) {
     int[] tokens = Stream.of(rows).mapToInt(counter).toArray();
     int all = IntStream.of(tokens).sum();

@@ -11,6 +11,7 @@ import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.graph.Parameter;
+import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -31,16 +32,13 @@ public final class TunableEncoder implements AutoCloseable {
   /** Bounds the heap for the rows of the trunk, and the time for which a stop waits. */
   public static final int ITEMS_AT_ONCE = 32;
 
-  /** Of the gradients that wait to be added: 32 MB. */
-  private static final int MOST_NUMBERS = 8_000_000;
-
   private final SplitEncoder encoder;
-  private final List<Parameter> parameters;
+
   private final IntFunction<ItemContent> items;
   private final RowCache ofTrunk;
   private final AnswerCache answers;
   private final Embedder trunk;
-  private final TuningSession session;
+  private final TuningNetwork network;
   private IntFunction<Optional<float[]>> ofOthers = position -> Optional.empty();
 
   /** Loads the encoder. Takes the units of each of the head's layers, the last one included. */
@@ -52,7 +50,7 @@ public final class TunableEncoder implements AutoCloseable {
       TemporaryFiles files)
       throws IOException {
     this.encoder = encoder;
-    this.parameters = TuningGraph.parameters(encoder, units);
+
     this.items = items;
     this.ofTrunk = new RowCache(files.create(0), encoder.trunkSize());
     this.answers = new AnswerCache(files.create(0), encoder, units.get(units.size() - 1));
@@ -65,11 +63,16 @@ public final class TunableEncoder implements AutoCloseable {
       }
     }
     try {
-      this.session = new TuningSession(encoder, units, weights);
+      this.network = new TuningNetwork(encoder, units, weights);
     } catch (IOException | RuntimeException e) {
       closeTrunk();
       throw e;
     }
+  }
+
+  /** There are no slow layers to fall back on. */
+  public static boolean isAvailable() {
+    return SimdAvailability.isAvailable();
   }
 
   /** What its files and that of the items take at most. */
@@ -80,7 +83,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   /** Those of the head in DL4J's order, and then the adapters. */
   public List<Parameter> parameters() {
-    return parameters;
+    return network.parameters();
   }
 
   /**
@@ -88,7 +91,7 @@ public final class TunableEncoder implements AutoCloseable {
    */
   public FloatArray initialParameters(float[] head, long seed) {
     float[] kept = head.clone();
-    Parameter first = parameters.get(0);
+    Parameter first = parameters().get(0);
     IntStream.range(0, first.size())
         .filter(at -> encoder.ignores(at % first.columns()))
         .forEach(at -> kept[at] = 0);
@@ -97,7 +100,7 @@ public final class TunableEncoder implements AutoCloseable {
   }
 
   public void setParameters(float[] values) {
-    if (session.setParameters(values)) {
+    if (network.setParameters(values)) {
       answers.rows().clear();
     }
   }
@@ -119,10 +122,10 @@ public final class TunableEncoder implements AutoCloseable {
     int[] missing = rows.missing(positions);
     compute(
         missing,
-        part -> session.answer(part.trunk()),
+        network::answer,
         (part, found) -> {
           for (int i = 0; i < part.items().length; i++) {
-            answers.put(missing[part.items()[i]], found.outputs()[i], found.features()[i]);
+            rows.put(missing[part.items()[i]], found.get(i));
           }
         });
     return IntStream.of(positions).mapToObj(rows::get).toArray(float[][]::new);
@@ -147,15 +150,10 @@ public final class TunableEncoder implements AutoCloseable {
    *     thread
    */
   public float[] gradient(int[] positions, ObjIntConsumer<float[]> loss) {
-    float[] sum = new float[Parameter.sizeOf(parameters)];
+    float[] sum = new float[Parameter.sizeOf(parameters())];
     compute(
         positions,
-        part ->
-            session.gradient(
-                part.trunk(),
-                outputs ->
-                    IntStream.range(0, outputs.length)
-                        .forEach(i -> loss.accept(outputs[i], part.items()[i]))),
+        part -> network.gradient(part, loss),
         (part, term) -> {
           for (int i = 0; i < sum.length; i++) {
             sum[i] += term[i];
@@ -172,7 +170,7 @@ public final class TunableEncoder implements AutoCloseable {
   /** The receiver gets the results in a fixed order, on the calling thread. */
   private <T> void compute(
       int[] positions, Function<MicroBatch, T> pass, BiConsumer<MicroBatch, T> receiver) {
-    int atOnce = Integer.highestOneBit(Math.max(1, MOST_NUMBERS / Parameter.sizeOf(parameters)));
+    int atOnce = network.mostAtOnce();
     for (int first = 0; first < positions.length; first += ITEMS_AT_ONCE) {
       int[] some =
           Arrays.copyOfRange(positions, first, Math.min(positions.length, first + ITEMS_AT_ONCE));
@@ -201,7 +199,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (session) {
+    try (network) {
       closeTrunk();
     }
   }

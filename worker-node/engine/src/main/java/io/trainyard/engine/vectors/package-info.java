@@ -1,4 +1,4 @@
-/** Arithmetic on single answers and items. */
+/** Arithmetic on single answers and items, and the threads of the fast path. */
 @NullMarked
 package io.trainyard.engine.vectors;
 

@@ -173,6 +173,16 @@ class PublishersCodeIT {
   }
 
   @Test
+  void aRowThatIsTooLongForOnePassGetsPyTorchsGradients() throws Exception {
+    List<String> texts = List.of("a good day ".repeat(80), "the bad night ".repeat(70));
+    compareGradients(
+        new TextEmbedding(Optional.of(Encoder.MINILM), SampleItems.table(2)),
+        List.of(new ItemContent(new float[2], texts)),
+        texts.stream().map(List::of).toList(),
+        List.of());
+  }
+
+  @Test
   void picturesGetPyTorchsGradients() throws Exception {
     ItemShape shape = ItemShape.of(56, 224, 3);
     compareGradients(

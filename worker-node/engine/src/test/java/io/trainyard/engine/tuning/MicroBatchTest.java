@@ -25,7 +25,7 @@ class MicroBatchTest {
           seen.add(part.items()[i]);
         }
         assertThat(Stream.of(part.trunk()).skip(1).mapToInt(row -> row.length).sum())
-            .isLessThanOrEqualTo(160);
+            .isLessThanOrEqualTo(352);
       }
       assertThat(seen).hasSize(rows.length).doesNotHaveDuplicates();
     }

@@ -70,6 +70,11 @@ public final class Tile {
     depth = columns;
   }
 
+  /** Takes a left factor that is in the working memory already, with an even number of columns. */
+  public void takePackedLeft(int columns) {
+    depth = columns;
+  }
+
   /**
    * Sets whether products add to the result. With a condition instead of these fields, the JVM
    * would compile the innermost loops again when it first changes.

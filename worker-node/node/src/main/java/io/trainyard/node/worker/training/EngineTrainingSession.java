@@ -155,7 +155,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
     ModelProvenance submitted = prepared.provenance();
     if (submitted.hyperparameters().fineTunes()) {
-      TuningData.checkDisk(
+      TuningData.checkWorker(
           submitted, prepared.manifest(), resources, attemptSpec.checkpoints().isEmpty());
     }
     long start = System.nanoTime();

@@ -24,7 +24,7 @@ final class FailureClassifier {
   static boolean isPermanent(Throwable failure) {
     return failure instanceof CorruptDatasetException
         || failure instanceof UnsupportedShapeException
-        || (failure instanceof DiskTooSmallException disk && disk.endsRun())
+        || (failure instanceof UnsuitableWorkerException worker && worker.endsRun())
         || failure instanceof UnusableStartingStateException
         // ND4J reports exhausted memory outside the heap with this error; the JVM itself is fine.
         || failure instanceof OutOfMemoryError

@@ -70,7 +70,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   /**
    * A random head would first distort the encoder (Kumar et al., 2022), so a new run starts with a
-   * trained one.
+   * briefly trained one.
    */
   TrainingJob job(UnaryOperator<TrainingJob> resume) throws IOException {
     TrainingJob job =
@@ -82,7 +82,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
       return job;
     }
     reporter.info("trains the head on the frozen encoder, and then both together");
-    Finished head = trainFrozen(1, control::step);
+    Finished head = trainFrozen(FineTuningRecipe.firstHead(frozenSettings()), control::step);
     FloatArray start =
         data.encoder().initialParameters(head.network().parameters(), job.hyperparameters().seed());
     head.release();
@@ -108,7 +108,9 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     try {
       baseline =
           trainFrozen(
-              folds,
+              folds > 1
+                  ? frozenSettings().with(HyperparameterCatalog.FOLDS, folds)
+                  : frozenSettings(),
               () -> {
                 control.step();
                 ofHelpers.readIfDue();
@@ -166,14 +168,13 @@ final class FineTuning implements ModelMaker, AutoCloseable {
                 split, split == Split.TRAINING ? finalItems.assessed() : Integer.MAX_VALUE, step));
   }
 
-  private Finished trainFrozen(long folds, Runnable step) throws IOException {
-    Hyperparameters settings =
-        FineTuningRecipe.frozen(
-            frozen.hyperparameters(), frozen.training().items(), submitted.classes());
-    TrainingJob job =
-        frozen.anew(
-            folds > 1 ? settings.with(HyperparameterCatalog.FOLDS, folds) : settings,
-            frozen::split);
+  private Hyperparameters frozenSettings() {
+    return FineTuningRecipe.frozen(
+        frozen.hyperparameters(), frozen.training().items(), submitted.classes());
+  }
+
+  private Finished trainFrozen(Hyperparameters settings, Runnable step) throws IOException {
+    TrainingJob job = frozen.anew(settings, frozen::split);
     StopSignal throwing =
         () -> {
           step.run();

@@ -153,7 +153,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   private HelperDatasetInfo forFineTuning(
       ModelProvenance run, DatasetManifest manifest, Runnable step) {
     try {
-      TuningData.checkDisk(run, manifest, resources, /* endsRun= */ false);
+      TuningData.checkWorker(run, manifest, resources, /* endsRun= */ false);
       TuningData data =
           TuningData.open(
               run,

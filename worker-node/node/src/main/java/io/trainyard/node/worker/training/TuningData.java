@@ -23,13 +23,15 @@ import java.util.stream.IntStream;
  * For one thread.
  */
 record TuningData(ItemFile items, TunableEncoder encoder, int batchSize) implements AutoCloseable {
-  static void checkDisk(
+  static void checkWorker(
       ModelProvenance run,
       DatasetManifest manifest,
       EngineTrainingBackend.TrainingResources resources,
       boolean endsRun)
       throws IOException {
-    DiskTooSmallException.check(
+    UnsuitableWorkerException.checkFastPath(
+        TunableEncoder.isAvailable(), resources.workerId(), endsRun);
+    UnsuitableWorkerException.checkDisk(
         resources.data().temporaryFiles(),
         TunableEncoder.diskBytes(encoderOf(run), manifest),
         resources.workerId(),

@@ -1,11 +1,11 @@
-package io.trainyard.engine.model;
+package io.trainyard.engine.vectors;
 
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.simd.Threads;
 import java.util.function.IntConsumer;
 
 /** Lets the fast path compute on the threads of the process. */
-enum SharedThreads implements Threads {
+public enum SharedThreads implements Threads {
   INSTANCE;
 
   @Override

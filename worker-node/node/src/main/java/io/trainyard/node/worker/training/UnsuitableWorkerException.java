@@ -6,14 +6,14 @@ import io.trainyard.data.item.TemporaryFolder;
 import java.io.IOException;
 import java.util.Locale;
 
-/** A run would not fit onto the disk of its worker. */
-final class DiskTooSmallException extends TrainyardException {
+/** A worker lacks the disk or the processor that a fine-tuning needs. */
+final class UnsuitableWorkerException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
   private final boolean endsRun;
 
-  private DiskTooSmallException(String detail, boolean endsRun) {
-    super(ErrorCode.INSUFFICIENT_STORAGE, detail);
+  private UnsuitableWorkerException(ErrorCode code, String detail, boolean endsRun) {
+    super(code, detail);
     this.endsRun = endsRun;
   }
 
@@ -23,12 +23,13 @@ final class DiskTooSmallException extends TrainyardException {
   }
 
   /** Throws unless so many bytes fit beside the folder's reserve. */
-  static void check(TemporaryFolder disk, long bytes, String worker, boolean endsRun)
+  static void checkDisk(TemporaryFolder disk, long bytes, String worker, boolean endsRun)
       throws IOException {
     long needed = bytes + disk.reserveBytes();
     long free = disk.freeBytes();
     if (free < needed) {
-      throw new DiskTooSmallException(
+      throw new UnsuitableWorkerException(
+          ErrorCode.INSUFFICIENT_STORAGE,
           String.format(
               Locale.ROOT,
               "Fine-tuning needs %,d MB of free disk on %s, but %s has %,d MB. Free some space there.",
@@ -36,6 +37,17 @@ final class DiskTooSmallException extends TrainyardException {
               worker,
               disk.folder(),
               free / 1_000_000),
+          endsRun);
+    }
+  }
+
+  static void checkFastPath(boolean available, String worker, boolean endsRun) {
+    if (!available) {
+      throw new UnsuitableWorkerException(
+          ErrorCode.INTERNAL,
+          "Fine-tuning needs Java's Vector API and a processor with fused multiply-add, which "
+              + worker
+              + " lacks. Use another computer, or train without fine-tuning.",
           endsRun);
     }
   }

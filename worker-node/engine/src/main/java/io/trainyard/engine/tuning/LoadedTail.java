@@ -1,0 +1,83 @@
+package io.trainyard.engine.tuning;
+
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.graph.Parameter;
+import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.simd.transformer.AdaptedLinear;
+import io.trainyard.simd.transformer.LayerNorm;
+import io.trainyard.simd.transformer.Transformer;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** The tail of an encoder in the fast path. Its frozen weights lie outside the heap. */
+final class LoadedTail implements AutoCloseable {
+  private final List<FloatArray> memory = new ArrayList<>();
+  private final Transformer transformer;
+
+  /** The adapters begin at this index of the parameters. */
+  LoadedTail(SplitEncoder encoder, TensorFile file, int first) {
+    SplitEncoder.Tail tail = encoder.tail();
+    List<LayerNorm> norms =
+        tail.norms().stream()
+            .map(
+                name ->
+                    new LayerNorm(
+                        file.read(name + ".weight"), file.read(name + ".bias"), tail.epsilon()))
+            .toList();
+    try {
+      transformer =
+          new Transformer(tail.style(), tail.heads(), layers(encoder, file, first), norms);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private List<AdaptedLinear> layers(SplitEncoder encoder, TensorFile file, int first) {
+    List<AdaptedLinear> layers = new ArrayList<>();
+    Map<String, String> scales = encoder.tail().scales();
+    int offset = first;
+    for (Parameter factor : Adapters.parametersOf(encoder.encoder())) {
+      if (factor.name().endsWith(Adapters.DOWN)) {
+        String name = factor.name().replace(Adapters.DOWN, "");
+        float[] bias = file.read(name + ".bias");
+        float[] scale = scales.containsKey(name) ? file.read(scales.get(name)) : ones(bias.length);
+        layers.add(
+            new AdaptedLinear(file.read(name + ".weight"), bias, scale, offset, this::allocate));
+      }
+      offset += factor.size();
+    }
+    return layers;
+  }
+
+  private static float[] ones(int length) {
+    float[] ones = new float[length];
+    Arrays.fill(ones, 1);
+    return ones;
+  }
+
+  private FloatBuffer allocate(int length) {
+    FloatArray array = FloatArray.outsideHeap(length);
+    memory.add(array);
+    return array.buffer();
+  }
+
+  /** Throws after {@link #close}, because a pass would read freed memory. */
+  Transformer transformer() {
+    if (memory.isEmpty()) {
+      throw new IllegalStateException("the encoder is closed");
+    }
+    return transformer;
+  }
+
+  @Override
+  public void close() {
+    memory.forEach(FloatArray::release);
+    memory.clear();
+  }
+}

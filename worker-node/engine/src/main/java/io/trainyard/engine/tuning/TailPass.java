@@ -1,0 +1,86 @@
+package io.trainyard.engine.tuning;
+
+import io.trainyard.engine.vectors.SharedThreads;
+import io.trainyard.simd.transformer.Transformer;
+import io.trainyard.simd.transformer.TransformerPass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Takes sequences to their embeddings, whose numbers have a mean square of 1, and back. Reusable,
+ * and not thread-safe.
+ */
+final class TailPass {
+  /**
+   * It keeps the activations of so many. Further tokens, as in a row with several long texts, pass
+   * forward twice.
+   */
+  static final int MOST_TOKENS = 416;
+
+  private final TransformerPass pass;
+  private final int width;
+  private final List<List<float[]>> groups = new ArrayList<>();
+  private final List<float[]> results = new ArrayList<>();
+
+  TailPass(Transformer transformer, int width) {
+    this.pass = new TransformerPass(transformer, SharedThreads.INSTANCE);
+    this.width = width;
+  }
+
+  List<float[]> forward(List<float[]> sequences) {
+    groups.clear();
+    results.clear();
+    int room = 0;
+    for (float[] sequence : sequences) {
+      if (sequence.length > room) {
+        groups.add(new ArrayList<>());
+        room = MOST_TOKENS * width;
+      }
+      groups.get(groups.size() - 1).add(sequence);
+      room -= sequence.length;
+    }
+    groups.forEach(group -> results.addAll(pass.forward(group)));
+    return results.stream().map(result -> scaled(result, result, 0)).toList();
+  }
+
+  /** Takes the error of each embedding. */
+  void backward(List<float[]> errors, float[] gradient) {
+    int end = errors.size();
+    for (int i = groups.size() - 1; i >= 0; i--) {
+      if (end < errors.size()) {
+        pass.forward(groups.get(i));
+      }
+      int first = end - groups.get(i).size();
+      pass.backward(
+          IntStream.range(first, end)
+              .mapToObj(at -> errorOf(results.get(at), errors.get(at)))
+              .toList(),
+          gradient);
+      end = first;
+    }
+  }
+
+  /** The length of a result does not matter, so its error has no part along it. */
+  private float[] errorOf(float[] result, float[] ofEmbedding) {
+    return scaled(ofEmbedding, result, dot(ofEmbedding, result) / dot(result, result));
+  }
+
+  /** Subtracts a multiple of a result, and divides by its root mean square. */
+  private float[] scaled(float[] vector, float[] result, double multiple) {
+    double factor = Math.sqrt(width / dot(result, result));
+    float[] scaled = new float[width];
+    for (int i = 0; i < width; i++) {
+      scaled[i] = (float) ((vector[i] - multiple * result[i]) * factor);
+    }
+    return scaled;
+  }
+
+  private double dot(float[] x, float[] y) {
+    double sum = 0;
+    for (int i = 0; i < width; i++) {
+      sum += (double) x[i] * y[i];
+    }
+    return sum;
+  }
+}

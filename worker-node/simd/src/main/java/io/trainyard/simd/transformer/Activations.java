@@ -1,0 +1,47 @@
+package io.trainyard.simd.transformer;
+
+import io.trainyard.simd.Matrix;
+import io.trainyard.simd.Splitter;
+import java.util.IdentityHashMap;
+import java.util.function.IntConsumer;
+
+/**
+ * What a forward pass keeps for its backward pass, and the working memory of both. For one thread,
+ * which may hand rows to others.
+ */
+final class Activations {
+  /** Matrices grow by so many rows, so that they seldom do. */
+  private static final int GROWTH = 32;
+
+  final Splitter splitter;
+  private final IdentityHashMap<Object, Matrix> matrices = new IdentityHashMap<>();
+  private int tokens;
+
+  /** Matrices that all blocks share. */
+  enum Shared {
+    STATE,
+    INPUT_ERROR,
+    HIDDEN,
+    HIDDEN_ERROR,
+    ATTENDED_ERROR
+  }
+
+  Activations(Splitter splitter) {
+    this.splitter = splitter;
+  }
+
+  void begin(int tokens) {
+    this.tokens = Matrix.roundUp(tokens, GROWTH);
+  }
+
+  /** The matrix of a layer, or a {@link Shared} one. */
+  Matrix of(Object owner, int width) {
+    return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokens, width);
+  }
+
+  /** For work that reads and writes a row of this width a few times. */
+  void forEachRow(Tokens some, int width, IntConsumer work) {
+    int[] rows = some.rows();
+    splitter.forEachRow(rows.length, 8L * width, i -> work.accept(rows[i]));
+  }
+}

@@ -1,0 +1,64 @@
+package io.trainyard.simd.transformer;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * GELU is x Φ(x). The tail 1 - Φ(|x|) is 1 / (2 p¹⁶) for a polynomial p (Abramowitz and Stegun,
+ * 26.2.19), so neither it nor its slope needs an exponential function.
+ */
+final class Gelu {
+  private static final float D1 = 0.049867347f;
+  private static final float D2 = 0.021141006f;
+  private static final float D3 = 0.0032776264f;
+  private static final float D4 = 3.80036e-5f;
+  private static final float D5 = 4.88906e-5f;
+  private static final float D6 = 5.383e-6f;
+
+  /** Beyond it, the tail is negligible, and would lead to slow subnormal numbers. */
+  private static final float LIMIT = 6;
+
+  private Gelu() {}
+
+  /** Writes the activations, and the slope of each. */
+  static void apply(float[] input, float[] output, float[] slopes, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector x = FloatVector.fromArray(FLOATS, input, i);
+      FloatVector size = x.abs();
+      size = size.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(size));
+      FloatVector p = size.mul(D6).add(D5);
+      p = p.fma(size, FloatVector.broadcast(FLOATS, D4));
+      p = p.fma(size, FloatVector.broadcast(FLOATS, D3));
+      p = p.fma(size, FloatVector.broadcast(FLOATS, D2));
+      p = p.fma(size, FloatVector.broadcast(FLOATS, D1));
+      FloatVector inverse =
+          FloatVector.broadcast(FLOATS, 1f).div(p.fma(size, FloatVector.broadcast(FLOATS, 1f)));
+      FloatVector power = inverse.mul(inverse);
+      power = power.mul(power);
+      power = power.mul(power);
+      FloatVector tail = power.mul(0.5f).mul(power);
+      tail.mul(inverse).intoArray(slopes, i);
+      FloatVector.broadcast(FLOATS, 1f).sub(tail).blend(tail, x.lt(0f)).intoArray(output, i);
+    }
+    finish(input, output, slopes, length);
+  }
+
+  /** The output arrives as Φ(x), and the slopes as the tail divided by p. */
+  private static void finish(float[] input, float[] output, float[] slopes, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector x = FloatVector.fromArray(FLOATS, input, i);
+      FloatVector size = x.abs();
+      size = size.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(size));
+      FloatVector rise = size.mul(16 * 6 * D6).add(16 * 5 * D5);
+      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 4 * D4));
+      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 3 * D3));
+      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 2 * D2));
+      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * D1));
+      FloatVector share = FloatVector.fromArray(FLOATS, output, i);
+      FloatVector.fromArray(FLOATS, slopes, i).mul(rise).fma(x, share).intoArray(slopes, i);
+      x.mul(share).intoArray(output, i);
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.trainyard.simd.transformer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.simd.Backwards;
+import io.trainyard.simd.transformer.Transformer.Style;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * With bounds checks, for each vector width. PublishersCodeIT compares real encoders with PyTorch.
+ */
+class TransformerPassTest {
+  private static final int WIDTH = 128;
+  private static final int HIDDEN = 4 * WIDTH;
+
+  private final Random random = new Random(1);
+  private final List<Integer> factorStarts = new ArrayList<>(List.of(0));
+  private float[] adapters = {};
+
+  @ParameterizedTest
+  @EnumSource
+  void theGradientOfEachFactorIsTheSlopeOfTheResult(Style style) {
+    Transformer layers = transformer(style);
+    List<float[]> sequences = sequences(5, 1, 18);
+    List<float[]> errors = sequences(1, 1, 1);
+    float[] gradient = gradient(pass(layers, 1), sequences, errors);
+    for (int factor = 1; factor < factorStarts.size(); factor++) {
+      int from = factorStarts.get(factor - 1);
+      float[] own = Arrays.copyOfRange(gradient, from, factorStarts.get(factor));
+      double length = Math.sqrt(dot(own, own));
+      double slope = 0;
+      for (double step : new double[] {0.02, -0.02}) {
+        float[] moved = adapters.clone();
+        IntStream.range(0, own.length)
+            .forEach(i -> moved[from + i] += (float) (step * own[i] / length));
+        layers.setAdapters(moved, new Backwards(1));
+        List<float[]> results = pass(layers, 1).forward(sequences);
+        slope +=
+            IntStream.range(0, 3).mapToDouble(i -> dot(results.get(i), errors.get(i))).sum()
+                / (2 * step);
+      }
+      assertThat(slope / length).as("factor %s", factor).isCloseTo(1, within(0.01));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void neitherThreadsNorSkippedSequencesNorEarlierPassesChangeABit(Style style) {
+    Transformer layers = transformer(style);
+    TransformerPass used = pass(layers, 3);
+    for (int length : new int[] {1, 2, 31, 33, 65, 161, 257, 7}) {
+      List<float[]> all = sequences(1 + random.nextInt(150), length, 1 + length / 2);
+      Arrays.fill(all.get(0), Float.NaN);
+      List<float[]> errors = List.of(new float[WIDTH], numbers(WIDTH, 1), numbers(WIDTH, 1));
+      // On a new thread, because larger working memory would hide a wrong index.
+      float[] alone =
+          CompletableFuture.supplyAsync(
+                  () -> gradient(pass(layers, 1), all.subList(1, 3), errors.subList(1, 3)),
+                  task -> new Thread(task).start())
+              .join();
+
+      assertThat(gradient(used, all, errors)).isEqualTo(alone).doesNotContain(Float.NaN);
+    }
+  }
+
+  /** The computers of a run may have different processors. */
+  @ParameterizedTest
+  @CsvSource({"BERT, 1296951497", "VIT, -1197200801"})
+  void allVectorWidthsGiveTheSameBits(Style style, int hash) {
+    assertThat(
+            Arrays.hashCode(
+                gradient(pass(transformer(style), 1), sequences(37, 4), sequences(1, 1))))
+        .isEqualTo(hash);
+  }
+
+  private float[] gradient(TransformerPass pass, List<float[]> sequences, List<float[]> errors) {
+    float[] gradient = new float[adapters.length];
+    pass.forward(sequences);
+    pass.backward(errors, gradient);
+    return gradient;
+  }
+
+  private static TransformerPass pass(Transformer layers, int threads) {
+    return new TransformerPass(layers, new Backwards(threads));
+  }
+
+  private Transformer transformer(Style style) {
+    List<AdaptedLinear> linear =
+        IntStream.range(0, 12)
+            .mapToObj(i -> linear(i % 6 == 5 ? HIDDEN : WIDTH, i % 6 == 4 ? HIDDEN : WIDTH))
+            .toList();
+    List<LayerNorm> norms =
+        IntStream.range(0, 5)
+            .mapToObj(i -> new LayerNorm(numbers(WIDTH, 2), numbers(WIDTH, 0.2f), 1e-6f))
+            .toList();
+    Transformer layers = new Transformer(style, style == Style.BERT ? 4 : 2, linear, norms);
+    adapters = numbers(Collections.max(factorStarts), 0.1f);
+    layers.setAdapters(adapters, new Backwards(1));
+    return layers;
+  }
+
+  private AdaptedLinear linear(int inputs, int outputs) {
+    int offset = Collections.max(factorStarts);
+    factorStarts.add(offset + AdaptedLinear.RANK * inputs);
+    factorStarts.add(offset + AdaptedLinear.RANK * (inputs + outputs));
+    return new AdaptedLinear(
+        numbers(inputs * outputs, 0.1f),
+        numbers(outputs, 0.1f),
+        numbers(outputs, 2),
+        offset,
+        FloatBuffer::allocate);
+  }
+
+  private List<float[]> sequences(int... tokens) {
+    return IntStream.of(tokens).mapToObj(count -> numbers(count * WIDTH, 1)).toList();
+  }
+
+  private float[] numbers(int length, float bound) {
+    float[] numbers = new float[length];
+    for (int i = 0; i < length; i++) {
+      numbers[i] = (2 * random.nextFloat() - 1) * bound;
+    }
+    return numbers;
+  }
+
+  private static double dot(float[] x, float[] y) {
+    return IntStream.range(0, x.length).mapToDouble(i -> (double) x[i] * y[i]).sum();
+  }
+}
