@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fine-tunes the published MiniLM through the command line. */
 @Tag("long")
@@ -34,25 +36,7 @@ class FineTuningIT {
 
   @Test
   void aBetterModelAnswersWithItsAdaptersAlsoInOnnx() throws IOException {
-    String printed =
-        cluster
-            .succeed(
-                "train",
-                wordOrder(400),
-                "--label",
-                "first",
-                "--column",
-                "text=text",
-                "--encoder",
-                "minilm",
-                "--fine-tune",
-                "--learning-rate",
-                "0.003",
-                "--epochs",
-                "2",
-                "--name",
-                "word-order")
-            .out();
+    String printed = fineTune(wordOrder(400), "--name", "word-order");
     String text = "river bread blue red apple";
     JsonNode answer = cluster.succeed("predict", "word-order", "--text", text, "--json").lastJson();
     cluster.succeed("model", "export", "word-order", "-o", folder.resolve("onnx.zip").toString());
@@ -112,6 +96,28 @@ class FineTuningIT {
             "this is the model with the frozen encoder", frozen.findValue("modelId").asText());
     assertThat(cluster.trainyard("continue", "no-gain", "--epochs", "1").err())
         .contains("kept the frozen encoder");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"number, 1.5, 7.5", "tags, warm|bright, cold"})
+  void numbersAndTagsAreLearnedBesideAnotherColumn(String kind, String red, String blue)
+      throws IOException {
+    List<String> rows = new ArrayList<>(Files.readAllLines(Path.of(wordOrder(400))));
+    for (int row = 0; row < rows.size(); row++) {
+      String labelled = rows.get(row).replace(",red", "," + red).replace(",blue", "," + blue);
+      rows.set(row, labelled + "," + (row == 0 ? "size" : row % 7));
+    }
+    Path table = Files.write(folder.resolve(kind + ".csv"), rows);
+
+    assertThat(fineTune(table.toString(), "--predict", kind)).contains("Fine-tuning has helped");
+  }
+
+  private String fineTune(String table, String... options) {
+    List<String> command = new ArrayList<>(List.of("train", table, "--fine-tune", "--epochs", "2"));
+    command.addAll(List.of("--label", "first", "--column", "text=text"));
+    command.addAll(List.of("--encoder", "minilm", "--learning-rate", "0.003"));
+    command.addAll(List.of(options));
+    return cluster.succeed(command.toArray(String[]::new)).out();
   }
 
   /** Hashed words have no order, and the frozen encoder hardly notices it. */

@@ -47,10 +47,11 @@ public final class Matrix {
     return rows[row];
   }
 
-  /** A matrix that shares these rows. It has padding of its own, so a product changes no others. */
+  /** A matrix that shares these rows. Its padding is a spare row that any thread may overwrite. */
   public Matrix select(int[] indices) {
     Matrix view = new Matrix();
     view.width = width;
+    view.spareRow = spareRow;
     view.rows = new float[roundUp(indices.length, Tile.HEIGHT)][];
     for (int row = 0; row < view.rows.length; row++) {
       view.rows[row] = row < indices.length ? rows[indices[row]] : spareRow;

@@ -13,7 +13,8 @@
  *
  * <p>Nodes switch off the bounds checks of vectors, so a wrong index would damage the heap. An
  * index of a vector must follow from the sizes of the layers alone, or pass through a checked
- * array. Unit tests keep the checks, and {@code RandomShapesTest} must cover every kind of layer.
+ * array. Unit tests keep the checks, and {@code RandomShapesTest} or {@code TransformerPassTest}
+ * must cover every kind of layer.
  */
 @NullMarked
 package io.trainyard.simd;

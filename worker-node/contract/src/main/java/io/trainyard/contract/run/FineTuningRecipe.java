@@ -58,8 +58,8 @@ public final class FineTuningRecipe {
   }
 
   /**
-   * Shortens the {@link #frozen} settings. A head that knows its items by heart leaves the encoder
-   * no errors to learn from.
+   * The {@link #frozen} settings with fewer and smaller steps. A head that knows its items by heart
+   * leaves the encoder no errors to learn from.
    */
   public static Hyperparameters firstHead(Hyperparameters frozen) {
     return new Hyperparameters(

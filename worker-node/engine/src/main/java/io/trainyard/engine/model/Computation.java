@@ -22,7 +22,7 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterCo
    * What may differ from step to step.
    *
    * @param classWeights how much an item of each class counts; null if all count the same
-   * @param seed of the dropout
+   * @param seed of dropout and importance sampling
    * @param parts see {@link Network#learn(Batch, int)}
    */
   @SuppressWarnings("ArrayRecordComponent")

@@ -32,7 +32,7 @@ final class LoadedTail implements AutoCloseable {
     try {
       transformer =
           new Transformer(tail.style(), tail.heads(), layers(encoder, file, first), norms);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
       close();
       throw e;
     }

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The items of a batch that one thread computes together. The division depends only on the items,
- * so the bits do not depend on the threads.
+ * The items of a batch that pass the encoder together. The division depends only on the items, so
+ * the bits do not depend on the threads.
  *
  * @param items their places in the batch
  * @param trunk the row of each
@@ -26,10 +26,30 @@ record MicroBatch(int[] items, float[][] trunk) {
     int all = IntStream.of(tokens).sum();
     // A power of two keeps the usual numbers of threads busy to the end.
     long count = Integer.highestOneBit(Math.max(1, all / FEWEST_TOKENS));
+    while (divide(tokens, count).stream().anyMatch(part -> overflows(part, tokens))) {
+      count *= 2;
+    }
+    return divide(tokens, count).stream()
+        .map(
+            own ->
+                new MicroBatch(
+                    IntStream.of(own).map(row -> first + row).toArray(),
+                    IntStream.of(own).mapToObj(row -> rows[row]).toArray(float[][]::new)))
+        .toList();
+  }
+
+  private static boolean overflows(int[] part, int[] tokens) {
+    return part.length > 1
+        && IntStream.of(part).map(row -> tokens[row]).sum() > TailPass.MOST_TOKENS;
+  }
+
+  /** The longest items come first, so that the short ones even out the last parts. */
+  private static List<int[]> divide(int[] tokens, long count) {
+    int all = IntStream.of(tokens).sum();
     Map<Long, IntStream.Builder> parts = new TreeMap<>();
     int before = 0;
     for (int row :
-        IntStream.range(0, rows.length)
+        IntStream.range(0, tokens.length)
             .boxed()
             .sorted(Comparator.comparing(at -> -tokens[at]))
             .toList()) {
@@ -38,13 +58,6 @@ record MicroBatch(int[] items, float[][] trunk) {
           .add(row);
       before += tokens[row];
     }
-    return parts.values().stream()
-        .map(part -> part.build().toArray())
-        .map(
-            own ->
-                new MicroBatch(
-                    IntStream.of(own).map(row -> first + row).toArray(),
-                    IntStream.of(own).mapToObj(row -> rows[row]).toArray(float[][]::new)))
-        .toList();
+    return parts.values().stream().map(part -> part.build().toArray()).toList();
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 final class TailPass {
   /**
-   * It keeps the activations of so many. Further tokens, as in a row with several long texts, pass
+   * Limits the activations in the heap. Further tokens, as in a row with several long texts, pass
    * forward twice.
    */
   static final int MOST_TOKENS = 416;

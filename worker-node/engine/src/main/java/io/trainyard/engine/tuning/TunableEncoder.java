@@ -64,7 +64,7 @@ public final class TunableEncoder implements AutoCloseable {
     }
     try {
       this.network = new TuningNetwork(encoder, units, weights);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       closeTrunk();
       throw e;
     }

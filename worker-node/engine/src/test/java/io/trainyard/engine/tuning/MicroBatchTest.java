@@ -24,8 +24,8 @@ class MicroBatchTest {
           assertThat(part.trunk()[i]).isSameAs(rows[part.items()[i] - 32]);
           seen.add(part.items()[i]);
         }
-        assertThat(Stream.of(part.trunk()).skip(1).mapToInt(row -> row.length).sum())
-            .isLessThanOrEqualTo(352);
+        assertThat(Stream.of(part.trunk()).mapToInt(row -> row.length).sum())
+            .isLessThanOrEqualTo(TailPass.MOST_TOKENS);
       }
       assertThat(seen).hasSize(rows.length).doesNotHaveDuplicates();
     }
@@ -33,6 +33,8 @@ class MicroBatchTest {
 
   @Test
   void eachPictureGetsAThread() {
-    assertThat(MicroBatch.of(new float[7][257], 0, row -> row.length)).hasSize(7);
+    for (int pictures = 1; pictures <= TunableEncoder.ITEMS_AT_ONCE; pictures++) {
+      assertThat(MicroBatch.of(new float[pictures][257], 0, row -> row.length)).hasSize(pictures);
+    }
   }
 }

@@ -39,7 +39,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   private static final double MOST_TREE_SECONDS = 60;
 
   /** A step of fine-tuning takes as long as so many forward passes. */
-  private static final double PASSES_OF_A_STEP = 2.5;
+  private static final double PASSES_OF_A_STEP = 2;
 
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);

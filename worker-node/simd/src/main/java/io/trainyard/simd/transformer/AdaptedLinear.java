@@ -12,7 +12,7 @@ public final class AdaptedLinear {
   public static final int RANK = 8;
   public static final float SCALE = 2;
 
-  /** Each thread reads all weights, which takes as long as computing about half of so many rows. */
+  /** The fewest rows for a thread. With fewer, it would mostly wait for the weights. */
   private static final int ROW_STEP = 24;
 
   final int inputs;
@@ -26,10 +26,14 @@ public final class AdaptedLinear {
    * @param weights a row for each output
    * @param scales multiply the outputs
    * @param offset where down lies among the parameters; up follows it
-   * @param memory gives room for so many floats
+   * @param allocator gives room for so many floats
    */
   public AdaptedLinear(
-      float[] weights, float[] bias, float[] scales, int offset, IntFunction<FloatBuffer> memory) {
+      float[] weights,
+      float[] bias,
+      float[] scales,
+      int offset,
+      IntFunction<FloatBuffer> allocator) {
     this.outputs = bias.length;
     this.inputs = weights.length / outputs;
     this.offset = offset;
@@ -42,13 +46,13 @@ public final class AdaptedLinear {
             inputs,
             (in, out) -> weights[out * inputs + in] * scales[out],
             scaled(bias, 0, 1, 1),
-            memory.apply(weights.length));
+            allocator.apply(weights.length));
     backward =
         new AdaptedProduct(
             outputs,
             (out, in) -> weights[out * inputs + in] * scales[out],
             new float[inputs],
-            memory.apply(weights.length));
+            allocator.apply(weights.length));
   }
 
   /** No pass may run meanwhile. */
@@ -70,29 +74,30 @@ public final class AdaptedLinear {
   }
 
   /** Where {@link #forward} writes. */
-  Matrix output(Activations pass) {
-    return pass.of(this, outputs);
+  Matrix output(Activations memory) {
+    return memory.of(this, outputs);
   }
 
-  void forward(Activations pass, Tokens tokens, Matrix input) {
-    multiply(forward, pass, tokens, input, output(pass), false);
+  void forward(Activations memory, Tokens tokens, Matrix input) {
+    multiply(forward, memory, tokens, input, output(memory), false);
   }
 
-  void addTo(Matrix sum, Activations pass, Tokens tokens, Matrix input) {
-    multiply(forward, pass, tokens, input, sum, true);
+  void addTo(Matrix sum, Activations memory, Tokens tokens, Matrix input) {
+    multiply(forward, memory, tokens, input, sum, true);
   }
 
   /** Writes or adds the error of the input, if that is wanted. */
   void backward(
-      Activations pass, Tokens tokens, Matrix error, @Nullable Matrix inputError, boolean add) {
-    multiply(backward, pass, tokens, error, inputError, add);
+      Activations memory, Tokens tokens, Matrix error, @Nullable Matrix inputError, boolean add) {
+    multiply(backward, memory, tokens, error, inputError, add);
   }
 
   /** Follows {@link #backward}. */
-  void addGradient(Activations pass, Tokens tokens, Matrix input, Matrix error, float[] gradient) {
-    Matrix narrow = pass.of(forward, RANK);
-    Matrix narrowError = pass.of(backward, RANK);
-    pass.splitter.forEach(
+  void addGradient(
+      Activations memory, Tokens tokens, Matrix input, Matrix error, float[] gradient) {
+    Matrix narrow = memory.of(forward, RANK);
+    Matrix narrowError = memory.of(backward, RANK);
+    memory.splitter.forEach(
         2,
         factor -> {
           if (factor == 0) {
@@ -123,13 +128,13 @@ public final class AdaptedLinear {
 
   private void multiply(
       AdaptedProduct product,
-      Activations pass,
+      Activations memory,
       Tokens tokens,
       Matrix input,
       @Nullable Matrix result,
       boolean add) {
-    Matrix narrow = pass.of(product, RANK);
-    pass.splitter.split(
+    Matrix narrow = memory.of(product, RANK);
+    memory.splitter.split(
         tokens.rows().length,
         ROW_STEP,
         (long) inputs * outputs / Splitter.PRODUCTS_PER_COPY,

@@ -22,7 +22,7 @@ final class AdaptedProduct {
 
   static final int ROWS_AT_ONCE = 360;
 
-  /** Those of up, the bias, and zeros for an even number. */
+  /** The rows of up, the bias, and a row of zeros, because a tile needs an even depth. */
   private static final int EXTRA_ROWS = RANK + 2;
 
   private final int inputs;
@@ -98,6 +98,7 @@ final class AdaptedProduct {
     for (int row = 0; row < rows; row++) {
       System.arraycopy(projected[row], 0, slice, row * Tile.DEPTH + SLICE, RANK);
       slice[row * Tile.DEPTH + SLICE + RANK] = 1;
+      slice[row * Tile.DEPTH + SLICE + RANK + 1] = 0;
     }
   }
 

@@ -17,47 +17,47 @@ record Attention(
   }
 
   @Override
-  public void forward(Activations pass, Tokens all, Tokens wanted, Matrix input, Matrix state) {
-    query.forward(pass, wanted, input);
-    key.forward(pass, all, input);
-    value.forward(pass, all, input);
-    Matrix attended = pass.of(this, output.inputs);
-    forEachHead(pass, all, wanted, attended, AttentionHead::forward);
-    output.addTo(state, pass, wanted, attended);
+  public void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state) {
+    query.forward(memory, wanted, input);
+    key.forward(memory, all, input);
+    value.forward(memory, all, input);
+    Matrix attended = memory.of(this, output.inputs);
+    forEachHead(memory, all, wanted, attended, AttentionHead::forward);
+    output.addTo(state, memory, wanted, attended);
   }
 
   @Override
   public void backward(
-      Activations pass,
+      Activations memory,
       Tokens all,
       Tokens wanted,
       Matrix input,
       Matrix error,
       @Nullable Matrix inputError,
       float[] gradient) {
-    Matrix attendedError = pass.of(Activations.Shared.ATTENDED_ERROR, output.inputs);
-    output.backward(pass, wanted, error, attendedError, false);
-    output.addGradient(pass, wanted, pass.of(this, output.inputs), error, gradient);
-    forEachHead(pass, all, wanted, attendedError, AttentionHead::backward);
+    Matrix attendedError = memory.of(Activations.Shared.ATTENDED_ERROR, output.inputs);
+    output.backward(memory, wanted, error, attendedError, false);
+    output.addGradient(memory, wanted, memory.of(this, output.inputs), error, gradient);
+    forEachHead(memory, all, wanted, attendedError, AttentionHead::backward);
     for (AdaptedLinear layer : List.of(query, key, value)) {
       Tokens tokens = layer.equals(query) ? wanted : all;
-      layer.backward(pass, tokens, layer.output(pass), inputError, true);
-      layer.addGradient(pass, tokens, input, layer.output(pass), gradient);
+      layer.backward(memory, tokens, layer.output(memory), inputError, true);
+      layer.addGradient(memory, tokens, input, layer.output(memory), gradient);
     }
   }
 
   /** The work also gets the head's part of a matrix with a row for each query. */
   private void forEachHead(
-      Activations pass,
+      Activations memory,
       Tokens all,
       Tokens wanted,
       Matrix other,
       BiConsumer<AttentionHead, Matrix.Block> work) {
     int width = query.outputs / heads;
-    Matrix queries = query.output(pass);
-    Matrix keys = key.output(pass);
-    Matrix values = value.output(pass);
-    pass.splitter.split(
+    Matrix queries = query.output(memory);
+    Matrix keys = key.output(memory);
+    Matrix values = value.output(memory);
+    memory.splitter.split(
         heads,
         1,
         (long) all.rows().length * width * width,

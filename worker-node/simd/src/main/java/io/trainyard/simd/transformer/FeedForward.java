@@ -10,37 +10,37 @@ import org.jspecify.annotations.Nullable;
  */
 record FeedForward(AdaptedLinear widening, AdaptedLinear narrowing) implements Sublayer {
   @Override
-  public void forward(Activations pass, Tokens all, Tokens wanted, Matrix input, Matrix state) {
-    widening.forward(pass, wanted, input);
-    narrowing.addTo(state, pass, wanted, activate(pass, wanted, null));
+  public void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state) {
+    widening.forward(memory, wanted, input);
+    narrowing.addTo(state, memory, wanted, activate(memory, wanted, null));
   }
 
   @Override
   public void backward(
-      Activations pass,
+      Activations memory,
       Tokens all,
       Tokens wanted,
       Matrix input,
       Matrix error,
       @Nullable Matrix inputError,
       float[] gradient) {
-    Matrix hiddenError = pass.of(Activations.Shared.HIDDEN_ERROR, widening.outputs);
-    narrowing.backward(pass, wanted, error, hiddenError, false);
-    narrowing.addGradient(pass, wanted, activate(pass, wanted, hiddenError), error, gradient);
-    widening.backward(pass, wanted, hiddenError, inputError, true);
-    widening.addGradient(pass, wanted, input, hiddenError, gradient);
+    Matrix hiddenError = memory.of(Activations.Shared.HIDDEN_ERROR, widening.outputs);
+    narrowing.backward(memory, wanted, error, hiddenError, false);
+    narrowing.addGradient(memory, wanted, activate(memory, wanted, hiddenError), error, gradient);
+    widening.backward(memory, wanted, hiddenError, inputError, true);
+    widening.addGradient(memory, wanted, input, hiddenError, gradient);
   }
 
   /** Returns the activations, and turns their errors into those of the sums. */
-  private Matrix activate(Activations pass, Tokens tokens, @Nullable Matrix errors) {
+  private Matrix activate(Activations memory, Tokens tokens, @Nullable Matrix errors) {
     int width = widening.outputs;
-    Matrix sums = widening.output(pass);
-    Matrix hidden = pass.of(Activations.Shared.HIDDEN, width);
-    pass.forEachRow(
+    Matrix sums = widening.output(memory);
+    Matrix hidden = memory.of(Activations.Shared.HIDDEN, width);
+    memory.forEachRow(
         tokens,
         width,
         row -> {
-          float[] slopes = Scratch.ofThread().gradient.reserve(1, width).row(0);
+          float[] slopes = Scratch.ofThread().slopes.reserve(1, width).row(0);
           Gelu.apply(sums.row(row), hidden.row(row), slopes, width);
           if (errors != null) {
             Elementwise.multiply(slopes, errors.row(row), width);

@@ -32,14 +32,14 @@ public final class LayerNorm {
     Arrays.fill(ones, 1);
   }
 
-  Matrix output(Activations pass) {
-    return pass.of(this, width);
+  Matrix output(Activations memory) {
+    return memory.of(this, width);
   }
 
-  Matrix forward(Activations pass, Tokens tokens, Matrix input) {
-    Matrix kept = pass.of(standardised, width + 1);
-    Matrix output = output(pass);
-    pass.forEachRow(
+  Matrix forward(Activations memory, Tokens tokens, Matrix input) {
+    Matrix kept = memory.of(standardised, width + 1);
+    Matrix output = output(memory);
+    memory.forEachRow(
         tokens, width, row -> normalise(input.row(row), kept.row(row), output.row(row)));
     return output;
   }
@@ -53,9 +53,9 @@ public final class LayerNorm {
   }
 
   /** Turns the error of the output into that of the input. */
-  void backward(Activations pass, Tokens tokens, Matrix error) {
-    Matrix kept = pass.of(standardised, width + 1);
-    pass.forEachRow(tokens, width, row -> backward(kept.row(row), error.row(row)));
+  void backward(Activations memory, Tokens tokens, Matrix error) {
+    Matrix kept = memory.of(standardised, width + 1);
+    memory.forEachRow(tokens, width, row -> backward(kept.row(row), error.row(row)));
   }
 
   private void backward(float[] kept, float[] error) {

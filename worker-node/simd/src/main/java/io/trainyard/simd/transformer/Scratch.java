@@ -15,6 +15,7 @@ final class Scratch {
   final Panels panels = new Panels();
   final Panels keys = new Panels();
   final Matrix gradient = new Matrix();
+  final Matrix slopes = new Matrix();
   final Matrix shares = new Matrix();
   final Matrix scoreErrors = new Matrix();
 

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * of the wanted ones.
  */
 sealed interface Sublayer permits Attention, FeedForward {
-  void forward(Activations pass, Tokens all, Tokens wanted, Matrix input, Matrix state);
+  void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state);
 
   /**
    * Adds to the gradient of the adapters, and to the error of the input if that is given. That may
    * be the same matrix as the error of the state.
    */
   void backward(
-      Activations pass,
+      Activations memory,
       Tokens all,
       Tokens wanted,
       Matrix input,

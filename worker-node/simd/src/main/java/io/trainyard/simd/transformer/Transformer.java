@@ -32,10 +32,23 @@ public final class Transformer {
     this.norms = norms;
     this.layers = layers;
     for (int i = 0; i < layers.size(); i += LAYERS_IN_BLOCK) {
+      checkWidths(layers.subList(i, i + LAYERS_IN_BLOCK));
       sublayers.add(
           new Attention(
               heads, layers.get(i), layers.get(i + 1), layers.get(i + 2), layers.get(i + 3)));
       sublayers.add(new FeedForward(layers.get(i + 4), layers.get(i + 5)));
+    }
+  }
+
+  /** Nodes do not check the bounds of vectors. */
+  private void checkWidths(List<AdaptedLinear> block) {
+    int hidden = block.get(4).outputs;
+    for (int i = 0; i < block.size(); i++) {
+      if (block.get(i).inputs != (i == 5 ? hidden : width)
+          || block.get(i).outputs != (i == 4 ? hidden : width)
+          || norms.stream().anyMatch(norm -> norm.width != width)) {
+        throw new IllegalArgumentException("the layers do not fit tokens of " + width + " numbers");
+      }
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public final class TransformerPass {
   private final Transformer layers;
-  private final Activations pass;
+  private final Activations memory;
   private final int width;
   private final int depth;
   private final boolean postNorm;
@@ -23,7 +23,7 @@ public final class TransformerPass {
 
   public TransformerPass(Transformer layers, Threads threads) {
     this.layers = layers;
-    this.pass = new Activations(new Splitter(threads));
+    this.memory = new Activations(new Splitter(threads));
     this.width = layers.width;
     this.depth = layers.sublayers.size();
     this.postNorm = layers.style == Transformer.Style.BERT;
@@ -36,15 +36,15 @@ public final class TransformerPass {
     Matrix state = load(sequences);
     Tokens all = Tokens.of(rows);
     for (int i = 0; i < depth; i++) {
-      Matrix input = layers.norms.get(i).forward(pass, before(i, all), state);
+      Matrix input = layers.norms.get(i).forward(memory, before(i, all), state);
       if (postNorm) {
-        pass.forEachRow(
+        memory.forEachRow(
             all, width, row -> System.arraycopy(input.row(row), 0, state.row(row), 0, width));
       }
-      layers.sublayers.get(i).forward(pass, all, before(i + 1, all), input, state);
+      layers.sublayers.get(i).forward(memory, all, before(i + 1, all), input, state);
     }
     Tokens pooled = before(depth, all);
-    Matrix last = layers.norms.get(depth).forward(pass, pooled, state);
+    Matrix last = layers.norms.get(depth).forward(memory, pooled, state);
     return pooled.sequences().stream().map(own -> sum(last, own)).toList();
   }
 
@@ -70,7 +70,7 @@ public final class TransformerPass {
         System.arraycopy(errors.get(kept.get(i)), 0, error.row(row), 0, width);
       }
     }
-    layers.norms.get(depth).backward(pass, pooled, error);
+    layers.norms.get(depth).backward(memory, pooled, error);
     for (int i = depth - 1; i > 0; i--) {
       backward(i, all, error, gradient);
     }
@@ -78,7 +78,7 @@ public final class TransformerPass {
         .sublayers
         .get(0)
         .backward(
-            pass, all, before(1, all), layers.norms.get(0).output(pass), error, null, gradient);
+            memory, all, before(1, all), layers.norms.get(0).output(memory), error, null, gradient);
   }
 
   private void backward(int sublayer, Tokens all, Matrix error, float[] gradient) {
@@ -89,10 +89,16 @@ public final class TransformerPass {
         .sublayers
         .get(sublayer)
         .backward(
-            pass, all, before(sublayer + 1, all), norm.output(pass), error, inputError, gradient);
-    norm.backward(pass, read, inputError);
+            memory,
+            all,
+            before(sublayer + 1, all),
+            norm.output(memory),
+            error,
+            inputError,
+            gradient);
+    norm.backward(memory, read, inputError);
     if (!postNorm) {
-      pass.forEachRow(
+      memory.forEachRow(
           read, width, row -> Elementwise.add(inputError.row(row), error.row(row), 0, width));
     }
   }
@@ -106,8 +112,8 @@ public final class TransformerPass {
   }
 
   private Matrix load(List<float[]> sequences) {
-    pass.begin(sequences.stream().mapToInt(tokens -> tokens.length / width).sum());
-    Matrix state = pass.of(Activations.Shared.STATE, width);
+    memory.begin(sequences.stream().mapToInt(tokens -> tokens.length / width).sum());
+    Matrix state = memory.of(Activations.Shared.STATE, width);
     rows.clear();
     int row = 0;
     for (float[] tokens : sequences) {
@@ -120,8 +126,8 @@ public final class TransformerPass {
   }
 
   private Matrix zeros(Activations.Shared name, Tokens tokens) {
-    Matrix matrix = pass.of(name, width);
-    pass.forEachRow(tokens, width, row -> Arrays.fill(matrix.row(row), 0));
+    Matrix matrix = memory.of(name, width);
+    memory.forEachRow(tokens, width, row -> Arrays.fill(matrix.row(row), 0));
     return matrix;
   }
 

@@ -1,7 +1,7 @@
 /**
  * The forward and backward pass of a transformer whose weights are frozen and whose adapters learn.
- * A matrix has one row for each token, without padding. The rules of {@link io.trainyard.simd}
- * hold.
+ * A matrix has one row for each token, and sequences need no padding tokens. The rules of {@link
+ * io.trainyard.simd} hold.
  */
 @NullMarked
 package io.trainyard.simd.transformer;

@@ -1,6 +1,7 @@
 package io.trainyard.simd.transformer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.Backwards;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +84,15 @@ class TransformerPassTest {
             Arrays.hashCode(
                 gradient(pass(transformer(style), 1), sequences(37, 4), sequences(1, 1))))
         .isEqualTo(hash);
+  }
+
+  @Test
+  void layersOfOtherWidthsAreRefused() {
+    List<AdaptedLinear> block = Collections.nCopies(6, linear(WIDTH, HIDDEN));
+    List<LayerNorm> norms =
+        Collections.nCopies(3, new LayerNorm(numbers(WIDTH, 1), numbers(WIDTH, 1), 1));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Transformer(Style.VIT, 2, block, norms));
   }
 
   private float[] gradient(TransformerPass pass, List<float[]> sequences, List<float[]> errors) {
