@@ -25,6 +25,9 @@ public final class FineTuningRecipe {
 
   private static final double HEAD_RATE = 0.002;
 
+  /** With fewer, the fine-tuning has too few steps to finish a briefly trained head. */
+  private static final int FEW_ITEMS = 250;
+
   /** They say what the head is and what it answers, and not how it learns. */
   private static final Set<String> SHARED_SETTINGS =
       Set.of(ENCODER.key(), UNITS.key(), ANSWER.key(), CLASS_WEIGHTS.key());
@@ -61,7 +64,10 @@ public final class FineTuningRecipe {
    * The {@link #frozen} settings with fewer and smaller steps. A head that knows its items by heart
    * leaves the encoder no errors to learn from.
    */
-  public static Hyperparameters firstHead(Hyperparameters frozen) {
+  public static Hyperparameters firstHead(Hyperparameters frozen, long trainingItems) {
+    if (trainingItems < FEW_ITEMS) {
+      return frozen;
+    }
     return new Hyperparameters(
         (int) Math.round(HEAD_SHARE * frozen.epochs()),
         frozen.batchSize(),

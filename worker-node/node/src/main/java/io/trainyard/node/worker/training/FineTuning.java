@@ -70,7 +70,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   /**
    * A random head would first distort the encoder (Kumar et al., 2022), so a new run starts with a
-   * briefly trained one.
+   * trained one.
    */
   TrainingJob job(UnaryOperator<TrainingJob> resume) throws IOException {
     TrainingJob job =
@@ -82,7 +82,8 @@ final class FineTuning implements ModelMaker, AutoCloseable {
       return job;
     }
     reporter.info("trains the head on the frozen encoder, and then both together");
-    Finished head = trainFrozen(FineTuningRecipe.firstHead(frozenSettings()), control::step);
+    Hyperparameters first = FineTuningRecipe.firstHead(frozenSettings(), frozen.training().items());
+    Finished head = trainFrozen(first, control::step);
     FloatArray start =
         data.encoder().initialParameters(head.network().parameters(), job.hyperparameters().seed());
     head.release();
