@@ -1,4 +1,4 @@
-"""Compares `trainyard train --fine-tune` with the default, and with the same recipe in PyTorch."""
+"""Compares `trainyard train --fine-tune` with the default, and with the same LoRA in PyTorch."""
 
 import argparse
 import json
