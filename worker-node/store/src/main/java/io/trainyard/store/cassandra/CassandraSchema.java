@@ -71,9 +71,16 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   public void create(TableCreationWaiter tableListener) {
     checkFormat();
     upgradeBlobCompaction();
-    if (missingTables().isEmpty()) {
-      return;
+    if (!missingTables().isEmpty()) {
+      createMissing(tableListener);
     }
+    List<Node> up = nodesUp();
+    if (up.size() > 1) {
+      up.forEach(this::createMissedTables);
+    }
+  }
+
+  private void createMissing(TableCreationWaiter tableListener) {
     if (session.getMetadata().getKeyspace(KEYSPACE).isEmpty()) {
       session.execute(
           ddlStatement(
@@ -81,13 +88,44 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
                   .formatted(KEYSPACE, settings.datacenter(), settings.replicas())));
     }
     List<String> missing = missingTables();
-    createAll(missing);
+    createAll(missing, nodesUp().stream().findFirst());
     log.atInfo().addKeyValue("tables", missing).log("The Cassandra schema was created");
     if (!tableListener.await(this::nodesAgree, AGREEMENT_TIMEOUT)) {
       log.atWarn()
           .addKeyValue("nodes", session.getMetadata().getNodes().values())
           .log("Not every Cassandra node knows the schema yet; a node may be down");
     }
+  }
+
+  /**
+   * A busy node drops the changes that have waited for 10 s, and may never fetch them. One that
+   * does not answer must not stop the master.
+   */
+  private void createMissedTables(Node node) {
+    try {
+      List<String> missed = tablesMissingOn(node);
+      if (!missed.isEmpty()) {
+        log.warn(
+            "Cassandra node {} has missed the tables {}; creating them there",
+            node.getEndPoint(),
+            missed);
+        createAll(missed, Optional.of(node));
+      }
+    } catch (DriverException | TrainyardException e) {
+      log.warn(
+          "Cassandra node {} may lack tables; the next start checks it again",
+          node.getEndPoint(),
+          e);
+    }
+  }
+
+  private List<String> tablesMissingOn(Node node) {
+    String question = "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ?";
+    List<String> missing = new ArrayList<>(tables().keySet());
+    session
+        .execute(SimpleStatement.newInstance(question, KEYSPACE).setNode(node))
+        .forEach(row -> missing.remove(row.getString(0)));
+    return missing;
   }
 
   /** The table also works without the change, so a failure does not stop the master. */
@@ -115,11 +153,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
    * Sends all statements at once to one node, which executes them in turn: most of the time goes
    * into waiting for agreement between the nodes, and this way there is one wait for all.
    */
-  private void createAll(List<String> missing) {
-    Optional<Node> one =
-        session.getMetadata().getNodes().values().stream()
-            .filter(node -> node.getState() == NodeState.UP)
-            .findFirst();
+  private void createAll(List<String> missing, Optional<Node> one) {
     List<CompletableFuture<?>> changes = new ArrayList<>();
     tables()
         .forEach(
@@ -141,10 +175,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
 
   /** Asks each node itself, as one node reports only those that it has met. */
   private boolean nodesAgree() {
-    List<Node> up =
-        session.getMetadata().getNodes().values().stream()
-            .filter(node -> node.getState() == NodeState.UP)
-            .toList();
+    List<Node> up = nodesUp();
     try {
       return up.size() >= settings.replicas()
           && up.stream().map(this::schemaVersion).distinct().count() == 1;
@@ -152,6 +183,12 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
       log.atDebug().setCause(e).log("A node does not report its schema version yet");
       return false;
     }
+  }
+
+  private List<Node> nodesUp() {
+    return session.getMetadata().getNodes().values().stream()
+        .filter(node -> node.getState() == NodeState.UP)
+        .toList();
   }
 
   private Optional<UUID> schemaVersion(Node node) {

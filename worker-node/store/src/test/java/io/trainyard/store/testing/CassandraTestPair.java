@@ -34,7 +34,7 @@ public final class CassandraTestPair implements AutoCloseable {
     return CassandraSession.open(settings(), Duration.ofSeconds(60), meters);
   }
 
-  private CassandraSettings settings() {
+  public CassandraSettings settings() {
     List<InetSocketAddress> nodes =
         Stream.of(services.endpoints().cassandraContactPoints().split(","))
             .map(node -> node.split(":"))
