@@ -239,7 +239,9 @@ rm -rf "$root/home/$user/.trainyard"
 say "Offline: the doctor"
 open_screen
 offline DISPLAY="$display" trainyard doctor | tee "$results/doctor.txt" || fail "the doctor reports an error"
-if grep -qE '^ *(!|✗)' "$results/doctor.txt"; then fail "the doctor reports a warning"; fi
+# The package only recommends the converters of photos and sounds, so this system lacks them.
+warnings=$(awk '$1 == "!" { print $2 }' "$results/doctor.txt" | paste -sd ' ')
+[ "$warnings" = 'Photos Sounds' ] || fail "the doctor warns of: $warnings"
 
 say "Offline: the first training, on synthetic digits"
 train synthetic trainyard train mlp

@@ -260,7 +260,9 @@ public final class TestCluster implements AutoCloseable {
 
   /** Stores {@code synthetic-digits}, which is as large as MNIST, if it is not stored yet. */
   public void storeSyntheticDigits() {
-    post("/store_mnist_dataset_to_cassandra?source=synthetic", Map.of());
+    HttpResponse<String> stored =
+        post("/store_mnist_dataset_to_cassandra?source=synthetic", Map.of());
+    assertThat(stored.statusCode()).as(stored.body()).isBetween(200, 299);
   }
 
   /** Stores a fifth as many digits, for tests that need only some run. */

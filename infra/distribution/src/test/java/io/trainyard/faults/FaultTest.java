@@ -80,8 +80,10 @@ abstract class FaultTest {
     return started;
   }
 
+  /** During a rebalance, another worker can claim a run that was offered to this one. */
   private boolean isOn(UnsupervisedNode worker, String run) {
-    return worker.name().equals(cluster.runs().find(run).worker());
+    RunView view = cluster.runs().find(run);
+    return view.state() == RunState.RUNNING && worker.name().equals(view.worker());
   }
 
   /** Submits a run of an MLP. */
