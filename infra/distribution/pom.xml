@@ -16,6 +16,8 @@
 
   <properties>
     <unrehearsed>true</unrehearsed>
+    <!-- The cluster starts in one JVM while the window waits for its events in the other. -->
+    <program.forks>2</program.forks>
     <trainyard.home>${project.build.directory}/trainyard</trainyard.home>
     <!-- JavaFX draws into memory and needs no display. -->
     <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>
@@ -376,6 +378,12 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <forkCount>${program.forks}</forkCount>
+            </configuration>
+          </plugin>
+          <plugin>
             <!-- Starts and stops a local cluster and the control center once, to create the class archives that make later starts faster. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -430,16 +438,18 @@
       </build>
     </profile>
     <profile>
-      <!-- These tests start Trainyard so often that class archives pay. -->
+      <!-- These tests start Trainyard so often that class archives pay. They share their clusters, so they need one JVM. -->
       <id>long</id>
       <properties>
         <unrehearsed>false</unrehearsed>
+        <program.forks>1</program.forks>
       </properties>
     </profile>
     <profile>
       <id>faults</id>
       <properties>
         <unrehearsed>false</unrehearsed>
+        <program.forks>1</program.forks>
       </properties>
     </profile>
     <profile>

@@ -99,6 +99,13 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The tests of downloads mostly wait, so they must not come last. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <runOrder>reversealphabetical</runOrder>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- These tests train as a worker does. The unit tests only predict, with DL4J's own layers. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>

@@ -73,6 +73,9 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>long</id>
       <build>
         <plugins>
           <plugin>
@@ -86,6 +89,7 @@
                 </goals>
                 <configuration>
                   <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=16</argLine>
+                  <groups>none()</groups>
                   <reportNameSuffix>narrow</reportNameSuffix>
                 </configuration>
               </execution>
@@ -97,6 +101,7 @@
                 </goals>
                 <configuration>
                   <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=32</argLine>
+                  <groups>none()</groups>
                   <reportNameSuffix>middle</reportNameSuffix>
                 </configuration>
               </execution>

@@ -102,7 +102,10 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
   private int run(TerminalOutput output, String... words) {
     Console console = output.console();
     CommandContext context = new CommandContext(output, this, Clock.fixed(NOW, ZoneOffset.UTC));
-    CommandLine program = ClientCommands.addTo(new CommandLine(new Root()), context);
+    Subcommands commands = new Subcommands();
+    ClientCommands.addTo(commands, context);
+    CommandLine program =
+        commands.addTo(new CommandLine(new Root()), words.length == 0 ? "" : words[0]);
     CommandFailureHandler commandFailureHandler = new CommandFailureHandler(console, this);
     return program
         .setOut(console.writer())

@@ -29,6 +29,7 @@ import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
+import org.awaitility.core.ConditionFactory;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
@@ -76,15 +77,14 @@ final class ControlCenterRobot implements AutoCloseable {
   }
 
   void awaitClosed() {
-    await().atMost(LIMIT).until(() -> on(() -> !stage.isShowing()));
+    waiting().until(() -> on(() -> !stage.isShowing()));
   }
 
   /** Waits for a dialog, and chooses the button with this text. */
   void answer(String text) {
-    Button button =
-        await().atMost(LIMIT).until(() -> on(() -> answerButton(text)), Optional::isPresent).get();
+    Button button = waiting().until(() -> on(() -> answerButton(text)), Optional::isPresent).get();
     Platform.runLater(button::fire);
-    await().atMost(LIMIT).until(() -> on(() -> answerButton(text).isEmpty()));
+    waiting().until(() -> on(() -> answerButton(text).isEmpty()));
   }
 
   private static Optional<Button> answerButton(String text) {
@@ -117,7 +117,7 @@ final class ControlCenterRobot implements AutoCloseable {
   void click(String query) {
     awaited(query);
     // A list may replace the node meanwhile.
-    await().atMost(LIMIT).until(() -> on(() -> !stage.getScene().lookup(query).isDisabled()));
+    waiting().until(() -> on(() -> !stage.getScene().lookup(query).isDisabled()));
     robot.clickOn(on(() -> robot.point(stage.getScene().lookup(query)).query()));
     clicks++;
   }
@@ -155,8 +155,7 @@ final class ControlCenterRobot implements AutoCloseable {
 
   void awaitFocusWithin(String query) {
     Node part = awaited(query);
-    await()
-        .atMost(LIMIT)
+    waiting()
         .until(
             () ->
                 on(
@@ -180,9 +179,13 @@ final class ControlCenterRobot implements AutoCloseable {
         });
   }
 
+  /** Most conditions hold at once, and Awaitility would first wait for 100 ms. */
+  private static ConditionFactory waiting() {
+    return await().pollDelay(Duration.ZERO).atMost(LIMIT);
+  }
+
   private Node awaited(String query) {
-    await()
-        .atMost(LIMIT)
+    waiting()
         .until(
             () ->
                 on(
@@ -194,8 +197,7 @@ final class ControlCenterRobot implements AutoCloseable {
 
   /** Waits until the page shows all these texts. */
   void awaitTexts(List<String> texts) {
-    await()
-        .atMost(LIMIT)
+    waiting()
         .untilAsserted(() -> org.assertj.core.api.Assertions.assertThat(page()).contains(texts));
   }
 

@@ -10,7 +10,6 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.StartedProcessesFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,9 +45,7 @@ class WorkerExitReporterTest {
     reporter.removed(WORKER, 7);
 
     WorkerExit forGood = new WorkerExit(7, true);
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> assertThat(reports).containsExactly(forGood, forGood, forGood));
+    await().untilAsserted(() -> assertThat(reports).containsExactly(forGood, forGood, forGood));
   }
 
   @Test

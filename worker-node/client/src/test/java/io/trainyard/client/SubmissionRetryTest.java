@@ -80,7 +80,7 @@ class SubmissionRetryTest {
   }
 
   private void awaitPause() {
-    await().atMost(Duration.ofSeconds(60)).until(() -> timer.waiting() == 1);
+    await().until(() -> timer.waiting() == 1);
   }
 
   private void unknownUntil(int call) {

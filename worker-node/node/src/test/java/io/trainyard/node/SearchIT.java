@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** A search with real masters and workers on a real log; only the training is simulated. */
 class SearchIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Duration.ofMinutes(3);
 
   @AutoClose private final TestStores stores = TestStores.embedded();
   private final RecordLog log = stores.stores().log();
@@ -50,7 +50,7 @@ class SearchIT {
   @Test
   void aSearchGoesOnWithANewMasterAndEndsWithItsBestModelLabelled() throws Exception {
     try (LogJournal journal = new LogJournal(log)) {
-      journal.start().get(10, TimeUnit.SECONDS);
+      journal.start().get(SOON.toSeconds(), TimeUnit.SECONDS);
       SearchService searches =
           new SearchService(
               journal,
@@ -108,7 +108,7 @@ class SearchIT {
 
     TestMaster(String id, RecordLog log) throws Exception {
       journal = new LogJournal(log);
-      journal.start().get(10, TimeUnit.SECONDS);
+      journal.start().get(SOON.toSeconds(), TimeUnit.SECONDS);
       sender = new RecordSender(log, id, Duration.ofSeconds(8));
       MasterCore core = new MasterCore(id, dependencies());
       journal.listen(
@@ -158,7 +158,7 @@ class SearchIT {
 
     TestWorker(String id, RecordLog log) throws Exception {
       journal = new LogJournal(log);
-      journal.start().get(10, TimeUnit.SECONDS);
+      journal.start().get(SOON.toSeconds(), TimeUnit.SECONDS);
       worker =
           Worker.announce(
               id,

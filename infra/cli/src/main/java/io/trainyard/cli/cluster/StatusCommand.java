@@ -18,6 +18,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,8 @@ public final class StatusCommand extends ProcessCommand {
     Map<String, String> runs =
         status.isEmpty()
             ? Map.of()
-            : new WorkerRunsClient(home.token(), OwnPortCheck.of(home.tokenFile()))
+            : new WorkerRunsClient(
+                    home.token(), OwnPortCheck.of(home.tokenFile()), Duration.ofSeconds(2))
                 .currentRuns(status.get().services());
     Optional<URI> master = status.flatMap(StatusCommand::master);
     Optional<Health> health = master.flatMap(MasterHealthClient::fetch);

@@ -26,16 +26,18 @@ import org.slf4j.LoggerFactory;
 /** Asks each worker which run it is training. Thread-safe. */
 final class WorkerRunsClient {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerRunsClient.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final LocalAccessToken token;
   private final NodeCheck check;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final Duration timeout;
+  private final HttpClient http;
 
   /** Sends the token only to workers that pass the check. */
-  WorkerRunsClient(LocalAccessToken token, NodeCheck check) {
+  WorkerRunsClient(LocalAccessToken token, NodeCheck check, Duration timeout) {
     this.token = token;
     this.check = check;
+    this.timeout = timeout;
+    this.http = HttpClient.newBuilder().connectTimeout(timeout).build();
   }
 
   /** Run ids by worker name, without workers that are idle or do not answer. */
@@ -57,7 +59,7 @@ final class WorkerRunsClient {
     }
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(worker.address() + Route.STATUS.path()))
-            .timeout(TIMEOUT)
+            .timeout(timeout)
             .header("Authorization", token.bearer())
             .build();
     return http.sendAsync(request, BodyHandlers.ofByteArray())

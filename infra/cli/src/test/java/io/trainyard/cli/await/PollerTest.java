@@ -26,7 +26,7 @@ class PollerTest {
         poller.pollUntilPresent(
             () -> Optional.of(looks.incrementAndGet()).filter(n -> n == 3), Duration.ofMillis(1));
 
-    assertThat(found.get(10, TimeUnit.SECONDS)).isEqualTo(3);
+    assertThat(found.get(3, TimeUnit.MINUTES)).isEqualTo(3);
     assertThat(looks).hasValue(3);
   }
 
@@ -35,7 +35,7 @@ class PollerTest {
     CompletableFuture<Integer> found =
         poller.pollUntilPresent(() -> Optional.of(looks.incrementAndGet()), Duration.ofDays(1));
 
-    assertThat(found.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(found.get(3, TimeUnit.MINUTES)).isEqualTo(1);
   }
 
   @Test

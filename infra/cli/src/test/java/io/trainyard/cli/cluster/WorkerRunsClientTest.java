@@ -17,6 +17,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ class WorkerRunsClientTest {
 
   private Map<String, String> currentRuns(NodeCheck check) {
     String address = "http://127.0.0.1:" + worker.getAddress().getPort();
-    return new WorkerRunsClient(new LocalAccessToken("secret"), check)
+    return new WorkerRunsClient(new LocalAccessToken("secret"), check, Duration.ofMinutes(3))
         .currentRuns(
             List.of(
                 new ServiceStatus(

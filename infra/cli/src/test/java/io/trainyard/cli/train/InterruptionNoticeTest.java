@@ -14,7 +14,6 @@ import io.trainyard.contract.run.SubmitAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,9 +103,7 @@ class InterruptionNoticeTest {
     Path err = folder.resolve("err");
     Process command = start(out, err, words);
     try {
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> Files.readString(out, UTF_8).contains(after));
+      await().until(() -> Files.readString(out, UTF_8).contains(after));
 
       new ProcessBuilder("kill", "-INT", Long.toString(command.pid())).start().waitFor();
 

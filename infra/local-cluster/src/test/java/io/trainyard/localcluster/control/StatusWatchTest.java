@@ -22,9 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(180)
 class StatusWatchTest {
-  private static final Duration LONG = Duration.ofSeconds(20);
+  /** The longest that the server holds a request. */
+  private static final Duration LONG = Duration.ofSeconds(60);
+
+  /** Below {@link #LONG}, so that only a change can have caused an answer. */
+  private static final int PATIENCE_SECONDS = 50;
 
   private final StatusRevision revision = new StatusRevision();
   private final List<String> removed = new CopyOnWriteArrayList<>();
@@ -60,7 +64,7 @@ class StatusWatchTest {
     CompletableFuture<Optional<LocalClusterStatus>> next = later();
     change(LocalClusterPhase.READY);
 
-    assertThat(next.get(5, TimeUnit.SECONDS).orElseThrow().phase())
+    assertThat(next.get(PATIENCE_SECONDS, TimeUnit.SECONDS).orElseThrow().phase())
         .isEqualTo(LocalClusterPhase.READY);
   }
 
@@ -69,7 +73,7 @@ class StatusWatchTest {
     watch.next(LONG);
     change(LocalClusterPhase.READY);
 
-    assertThat(later().get(5, TimeUnit.SECONDS).orElseThrow().phase())
+    assertThat(later().get(PATIENCE_SECONDS, TimeUnit.SECONDS).orElseThrow().phase())
         .isEqualTo(LocalClusterPhase.READY);
   }
 
@@ -90,7 +94,7 @@ class StatusWatchTest {
 
     assertThat(waiting).isNotDone();
     change(LocalClusterPhase.STOPPED);
-    assertThat(waiting.get(5, TimeUnit.SECONDS)).isPresent();
+    assertThat(waiting.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isPresent();
   }
 
   @Test
@@ -100,7 +104,7 @@ class StatusWatchTest {
 
     server.close();
 
-    assertThat(next.get(10, TimeUnit.SECONDS)).isEmpty();
+    assertThat(next.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEmpty();
   }
 
   private CompletableFuture<Optional<LocalClusterStatus>> later() {

@@ -70,7 +70,6 @@ class RedisLaunchConfigIT {
             new LaunchSpec(
                 REDIS, command, Map.of(), Set.of(), folder, log, Duration.ofSeconds(10)));
     await()
-        .atMost(Duration.ofSeconds(20))
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> ask("PING").equals("+PONG\r\n"));
   }
@@ -78,7 +77,7 @@ class RedisLaunchConfigIT {
   @AfterEach
   void end() {
     redis.terminate();
-    await().atMost(Duration.ofSeconds(20)).until(() -> !redis.isAlive());
+    await().until(() -> !redis.isAlive());
   }
 
   @Test
@@ -138,7 +137,7 @@ class RedisLaunchConfigIT {
   /** The answer on a new connection. QUIT makes Redis close the connection. */
   private String send(String command) throws IOException {
     try (Socket socket = new Socket(InetAddress.getByName(REDIS.host()), port)) {
-      socket.setSoTimeout(5_000);
+      socket.setSoTimeout(180_000);
       socket.getOutputStream().write((command + "\r\nQUIT\r\n").getBytes(UTF_8));
       String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
       return answer.substring(0, answer.length() - "+OK\r\n".length());

@@ -36,7 +36,7 @@ class OrphanProcessCleanupTest {
 
     assertThat(cleanup.terminate(StartedProcessesFile.read(file))).isEqualTo(1);
 
-    assertThat(process.waitFor(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(45, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -57,7 +57,7 @@ class OrphanProcessCleanupTest {
 
     cleanup.terminate(List.of(ProcessIdentity.of(stubborn.pid()).orElseThrow()));
 
-    assertThat(stubborn.waitFor(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(stubborn.waitFor(45, TimeUnit.SECONDS)).isTrue();
     assertThat(stubborn.exitValue()).isEqualTo(137);
   }
 

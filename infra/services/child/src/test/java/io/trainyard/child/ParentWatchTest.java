@@ -18,14 +18,14 @@ class ParentWatchTest {
   void runsTheShutdownHooksWhenTheParentExits() throws Exception {
     hooksDone.countDown();
     PipedOutputStream parent = new PipedOutputStream();
-    new ParentWatch(new PipedInputStream(parent), end(), Duration.ofSeconds(30)).start();
+    new ParentWatch(new PipedInputStream(parent), end(), Duration.ofMinutes(10)).start();
 
     parent.write('x');
     parent.flush();
     assertThat(orderly.await(200, TimeUnit.MILLISECONDS)).isFalse();
     parent.close();
 
-    assertThat(orderly.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(orderly.await(3, TimeUnit.MINUTES)).isTrue();
     assertThat(atOnce.getCount()).isEqualTo(1);
   }
 
@@ -36,7 +36,7 @@ class ParentWatchTest {
 
     parent.close();
 
-    assertThat(atOnce.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(atOnce.await(3, TimeUnit.MINUTES)).isTrue();
     hooksDone.countDown();
   }
 

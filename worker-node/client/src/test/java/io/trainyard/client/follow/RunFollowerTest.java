@@ -117,11 +117,18 @@ class RunFollowerTest {
 
   @Test
   void waitsForASlowListenerAfterTheEnd() throws Exception {
-    node.on("/api/v1/runs/r", exchange -> answer(exchange, RunState.SUCCEEDED, ""));
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    node.on(
+        "/api/v1/runs/r",
+        exchange -> {
+          begun.join();
+          answer(exchange, RunState.SUCCEEDED, "");
+        });
     node.on("/logs/stream", exchange -> send(exchange, BEGINNING + LAST));
     StreamListener slow =
         event -> {
           if (event instanceof StreamEvent.Point || event instanceof StreamEvent.Log) {
+            begun.complete(null);
             new CompletableFuture<Void>().completeOnTimeout(null, 1500, MILLISECONDS).join();
           }
           events.add(event);

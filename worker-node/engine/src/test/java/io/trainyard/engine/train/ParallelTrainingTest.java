@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ParallelTrainingTest {
   private static final int ITEMS = 253;
+  private static final List<Integer> UNITS = List.of(12, 9);
 
   private final Trainer trainer = new Trainer(System::nanoTime);
   private final InMemorySplitData training = digits(ITEMS, 1);
@@ -52,7 +53,7 @@ class ParallelTrainingTest {
     Map<String, Object> chosen =
         Map.of(
             "units",
-            List.of(12, 9),
+            UNITS,
             "dropout",
             0.3,
             "optimizer",
@@ -97,7 +98,10 @@ class ParallelTrainingTest {
   @ParameterizedTest
   @CsvSource({"MLP, 2", "CNN, 4", "LSTM, 2"})
   void eachIterationHasTheRateThatItHasOnOneWorker(ModelType model, int shares) throws IOException {
-    TrainingJob job = job(model, new Hyperparameters(1, 6, 0.003, 5, Map.of("schedule", "cosine")));
+    TrainingJob job =
+        job(
+            model,
+            new Hyperparameters(1, 6, 0.003, 5, Map.of("units", UNITS, "schedule", "cosine")));
     LearningRateSchedule alone = LearningRateSchedule.of(job.hyperparameters(), model, 43);
     LocalHelpers helping = helpers(job, shares, Behaviour.TAKES_NOTHING);
 
@@ -125,7 +129,7 @@ class ParallelTrainingTest {
   @EnumSource(ModelType.class)
   void helpersAugmentAndScheduleLikeTheOwner(ModelType model) throws IOException {
     Map<String, Object> settings =
-        Map.of("shift", 0.1, "rotation", 10, "mirror", true, "schedule", "cosine");
+        Map.of("units", UNITS, "shift", 0.1, "rotation", 10, "mirror", true, "schedule", "cosine");
     TrainingJob job = job(model, new Hyperparameters(1, 6, 0.001, 5, settings));
 
     String hash = hash(train(job, helpers(job, 3, Behaviour.ANSWERS)));
@@ -247,7 +251,7 @@ class ParallelTrainingTest {
   }
 
   private TrainingJob job(ModelType model) {
-    return job(model, new Hyperparameters(1, 6, 0.001, 5));
+    return job(model, new Hyperparameters(1, 6, 0.001, 5, Map.of("units", UNITS)));
   }
 
   /** The last batch of an epoch has one item, so fewer than there are workers. */

@@ -70,7 +70,7 @@ class NodeHealthTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(180)
   void answersWhileACheckHangsAndStartsThatCheckOnce() throws Exception {
     CountDownLatch hanging = new CountDownLatch(1);
     AtomicInteger starts = new AtomicInteger();

@@ -64,15 +64,15 @@ class SampledMetricsTest {
 
   @Test
   void showsOnlyWhatCountsAfterARestart() {
-    train(1, 0, 60_000);
-    counting = counting.started(2, 20_000, 0);
-    train(2, 20_000, 30_000);
+    train(1, 0, 24_000);
+    counting = counting.started(2, 8_000, 0);
+    train(2, 8_000, 12_000);
 
     List<Metric> curve = sampled.read("run", POINTS);
 
     assertThat(curve).allMatch(m -> counting.metric(m.attempt(), m.iteration()));
     assertThat(curve.stream().map(Metric::iteration).toList()).isSorted();
-    assertThat(curve.get(curve.size() - 1).iteration()).isEqualTo(50_000);
+    assertThat(curve.get(curve.size() - 1).iteration()).isEqualTo(20_000);
   }
 
   @Test

@@ -15,16 +15,17 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class FileUploadRoutesTest {
   private static final String PATH = "/api/v1/datasets";
 
@@ -32,7 +33,7 @@ class FileUploadRoutesTest {
   private TestWebServer node;
 
   @BeforeEach
-  void start(@TempDir Path home) throws Exception {
+  void start(@TempDir Path home, TestInfo test) throws Exception {
     Path data = home.resolve("data");
     staging = data.resolve("staging");
     Files.createDirectories(staging.resolve("upload-left-by-a-crash"));
@@ -40,7 +41,7 @@ class FileUploadRoutesTest {
         new TestWebServer(
             home,
             Role.MASTER,
-            TestWebServer.QUICK,
+            TestWebServer.limitsOf(test),
             "trainyard.data-dir=" + data,
             "trainyard.http.upload-max-bytes=20000000");
   }
@@ -240,6 +241,7 @@ class FileUploadRoutesTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void aStalledUploadIsRejected() throws Exception {
     String answer =
         RawHttpClient.call(
@@ -296,7 +298,6 @@ class FileUploadRoutesTest {
 
   private void assertNothingStaged() {
     await()
-        .atMost(Duration.ofSeconds(30))
         // A file may be deleted while files are counted.
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)
         .untilAsserted(() -> assertThat(staged()).isZero());

@@ -18,17 +18,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class HostileRequestsTest {
   private TestWebServer node;
 
   @BeforeEach
-  void start(@TempDir Path home) {
-    node = new TestWebServer(home, Role.MASTER, TestWebServer.QUICK);
+  void start(@TempDir Path home, TestInfo test) {
+    node = new TestWebServer(home, Role.MASTER, TestWebServer.limitsOf(test));
   }
 
   @AfterEach
@@ -73,12 +75,12 @@ class HostileRequestsTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void aConnectionThatSendsItsHeadersTooSlowlyIsClosed() throws Exception {
     try (RawHttpClient slow = new RawHttpClient(node.port())) {
       slow.send("GET /health HTTP/1.1\r\n");
       CompletableFuture<String> end = CompletableFuture.supplyAsync(() -> read(slow));
       await("the node closes the connection although bytes keep coming")
-          .atMost(Duration.ofSeconds(30))
           .pollInterval(Duration.ofMillis(100))
           .until(
               () -> {
@@ -91,6 +93,7 @@ class HostileRequestsTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void aRequestWhoseBodyDoesNotArriveIsRejected() throws Exception {
     String answer =
         RawHttpClient.call(
@@ -106,6 +109,7 @@ class HostileRequestsTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void idleConnectionsAreClosedAndDoNotBlockOthers() throws Exception {
     List<RawHttpClient> idle = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
@@ -122,6 +126,7 @@ class HostileRequestsTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void aConnectionCanBeReusedUntilItsIdleTimeout() throws Exception {
     try (RawHttpClient raw = new RawHttpClient(node.port())) {
       String request = "GET /health HTTP/1.1\r\nHost: localhost:" + node.port() + "\r\n\r\n";
@@ -176,18 +181,13 @@ class HostileRequestsTest {
       raw.readUntil("HTTP/1.1 100 Continue\r\n\r\n");
       raw.send("{}").readUntil("HTTP/1.1 202");
     }
-    assertThat(RawHttpClient.call(node.port(), head + "\r\n")).startsWith("HTTP/1.1 401");
-  }
-
-  @Test
-  void requestsBeyondTheQueueAreRejectedAndCounted(@TempDir Path home) throws Exception {
-    // 90 simultaneous connections take a while, so the default time limits apply.
-    try (TestWebServer patient = new TestWebServer(home, Role.MASTER)) {
-      refusesAndCounts(patient);
+    try (RawHttpClient raw = new RawHttpClient(node.port())) {
+      assertThat(raw.send(head + "\r\n").readUntil("\r\n")).startsWith("HTTP/1.1 401");
     }
   }
 
-  private static void refusesAndCounts(TestWebServer node) throws Exception {
+  @Test
+  void requestsBeyondTheQueueAreRejectedAndCounted() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     node.fakeBackend.otherAnswer =
         () -> {
@@ -199,14 +199,12 @@ class HostileRequestsTest {
     for (int i = 0; i < 90; i++) {
       calls.add(node.client.sendAsync(node.request("/health").build(), BodyHandlers.ofString()));
     }
-    await()
-        .atMost(Duration.ofSeconds(20))
-        .until(() -> calls.stream().filter(CompletableFuture::isDone).count() == 20);
+    await().until(() -> calls.stream().filter(CompletableFuture::isDone).count() == 20);
     release.countDown();
 
     List<Integer> statuses = new ArrayList<>();
     for (CompletableFuture<HttpResponse<String>> call : calls) {
-      statuses.add(call.get(20, TimeUnit.SECONDS).statusCode());
+      statuses.add(call.get(2, TimeUnit.MINUTES).statusCode());
     }
     assertThat(statuses).filteredOn(status -> status == 503).hasSize(20);
     assertThat(statuses).filteredOn(status -> status == 200).hasSize(70);
@@ -217,9 +215,7 @@ class HostileRequestsTest {
 
   private void assertStillServing() throws Exception {
     // Retries in case the test machine stalls.
-    await()
-        .atMost(Duration.ofSeconds(15))
-        .untilAsserted(() -> assertThat(node.get("/health").statusCode()).isEqualTo(200));
+    await().untilAsserted(() -> assertThat(node.get("/health").statusCode()).isEqualTo(200));
   }
 
   private static void trickle(RawHttpClient slow) {

@@ -22,20 +22,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class LogStreamTest {
   private TestWebServer node;
 
   @BeforeEach
-  void start(@TempDir Path home) {
+  void start(@TempDir Path home, TestInfo test) {
     node =
         new TestWebServer(
             home,
             Role.WORKER,
-            TestWebServer.QUICK,
+            TestWebServer.limitsOf(test),
             "trainyard.http.max-streams=2",
             // At the default address, a local cluster of the developer could answer.
             "trainyard.master.urls=http://127.0.0.1:9");
@@ -239,9 +240,7 @@ class LogStreamTest {
           pace.scheduleAtFixedRate(
               () -> read.addAndGet(client.skip(800_000)), 0, 100, TimeUnit.MILLISECONDS);
 
-      await()
-          .atMost(Duration.ofSeconds(30))
-          .until(() -> reading.isDone() || read.get() >= 95_000_000);
+      await().until(() -> reading.isDone() || read.get() >= 95_000_000);
 
       assertThat(read).hasValueGreaterThanOrEqualTo(95_000_000);
     } finally {
@@ -250,13 +249,13 @@ class LogStreamTest {
   }
 
   @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
   void aStalledClientIsDisconnected() throws Exception {
     try (RawHttpClient client = open("/logs/stream", "")) {
       client.readUntil("retry: 2000\n\n");
       String filler = "{\"filler\":\"" + "x".repeat(100_000) + "\"}";
 
       await()
-          .atMost(Duration.ofSeconds(15))
           .untilAsserted(
               () -> {
                 for (int i = 0; i < 50; i++) {

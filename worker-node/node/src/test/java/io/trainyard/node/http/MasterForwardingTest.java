@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a worker that forwards to a master, over real HTTP. */
-@Timeout(60)
+@Timeout(180)
 class MasterForwardingTest {
   /**
    * No program listens here. It comes first in the list, so the worker always has to try the next

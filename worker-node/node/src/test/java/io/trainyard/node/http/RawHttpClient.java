@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Sends raw text to a server, including invalid HTTP. */
 final class RawHttpClient implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 15_000;
+  private static final int PATIENCE_MILLIS = 120_000;
 
   private final Socket socket;
   private final InputStream in;

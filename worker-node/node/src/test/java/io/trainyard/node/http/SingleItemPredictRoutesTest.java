@@ -195,12 +195,12 @@ class SingleItemPredictRoutesTest {
                   .build(),
               java.net.http.HttpResponse.BodyHandlers.ofString()));
     }
-    CompletableFuture.anyOf(asked.toArray(CompletableFuture[]::new)).get(20, TimeUnit.SECONDS);
+    CompletableFuture.anyOf(asked.toArray(CompletableFuture[]::new)).get(3, TimeUnit.MINUTES);
     held.countDown();
 
     List<Integer> statuses = new ArrayList<>();
     for (CompletableFuture<HttpResponse<String>> answer : asked) {
-      statuses.add(answer.get(20, TimeUnit.SECONDS).statusCode());
+      statuses.add(answer.get(3, TimeUnit.MINUTES).statusCode());
     }
     assertThat(statuses).containsOnly(200, 503);
     assertThat(statuses.stream().filter(s -> s == 503).count()).isBetween(1L, 3L);
@@ -219,7 +219,7 @@ class SingleItemPredictRoutesTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      if (!latch.await(20, TimeUnit.SECONDS)) {
+      if (!latch.await(3, TimeUnit.MINUTES)) {
         throw new IllegalStateException("timed out waiting for the test");
       }
     } catch (InterruptedException e) {

@@ -25,14 +25,30 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.TestInfo;
 
 /** A node's web server with fake services on a free port, and a client with its access token. */
 final class TestWebServer implements AutoCloseable {
-  static final HttpLimits QUICK =
+  /** The tag of a test that needs short timeouts, because it waits for one. */
+  static final String AWAITS_TIMEOUT = "awaits-timeout";
+
+  /** Small capacities, and timeouts that a busy computer does not reach. */
+  private static final HttpLimits SMALL =
+      new HttpLimits(
+          Duration.ofMinutes(3),
+          Duration.ofMinutes(3),
+          Duration.ofMinutes(3),
+          1_000_000,
+          100,
+          Duration.ofMillis(200),
+          Duration.ofMinutes(3),
+          100);
+
+  private static final HttpLimits QUICK =
       new HttpLimits(
           Duration.ofSeconds(2),
           Duration.ofSeconds(3),
-          Duration.ofSeconds(3),
+          Duration.ofSeconds(1),
           1_000_000,
           100,
           Duration.ofMillis(200),
@@ -58,6 +74,10 @@ final class TestWebServer implements AutoCloseable {
     NodeConfig config = config(home, role, settings);
     server = WebServer.start(config, "1.2.3", services(role), registry, httpLimits);
     authorization = readHeader(home);
+  }
+
+  static HttpLimits limitsOf(TestInfo test) {
+    return test.getTags().contains(AWAITS_TIMEOUT) ? QUICK : SMALL;
   }
 
   private static NodeConfig config(Path home, Role role, String... settings) {
@@ -126,7 +146,7 @@ final class TestWebServer implements AutoCloseable {
   /** A request builder with the access token. */
   HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(uri(path))
-        .timeout(Duration.ofSeconds(20))
+        .timeout(Duration.ofMinutes(2))
         .header("Authorization", authorization);
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class VersionRouteTest {
   private static final String PATH = "/api/v1/datasets/trash%402/versions";
   private TestWebServer node;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.cluster.Health;
@@ -17,6 +18,7 @@ import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.TableCreationWaiter;
 import io.trainyard.store.table.RunHistory;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.CassandraTestPair;
@@ -125,6 +127,23 @@ class CassandraNodeLossIT {
     }
 
     assertThatReplicasAreRestored(20);
+  }
+
+  @Test
+  void aTableIsCreatedOnTheNodeThatMissedIt() {
+    CassandraReadiness.awaitBothNodes(session);
+    assertThat(session.driver().getMetadata().getNodes().values())
+        .hasSize(2)
+        .allSatisfy(this::assertThatItGetsItsTable);
+  }
+
+  private void assertThatItGetsItsTable(Node node) {
+    NodeWithoutTable lacking = new NodeWithoutTable(session.driver(), node);
+
+    new CassandraSchema(lacking, pair.settings()).create(new TableCreationWaiter());
+
+    assertThat(lacking.creations).extracting(SimpleStatement::getNode).containsExactly(node);
+    assertThat(lacking.creations.get(0).getQuery()).contains("trainyard.under_replicated ");
   }
 
   private void assertThatReadsAndWritesWork(BlobRecord before, long seed) {

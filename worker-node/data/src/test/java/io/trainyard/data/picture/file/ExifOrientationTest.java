@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 180, threadMode = ThreadMode.SEPARATE_THREAD)
 class ExifOrientationTest {
   private static final BufferedImage PICTURE = PictureArchiveBuilder.plain(2, 3, Color.RED);
   private static final byte[] JPEG = PictureArchiveBuilder.jpeg(PICTURE);
