@@ -78,11 +78,13 @@ class MessagingIT {
           await()
               .ignoreExceptionsInstanceOf(TrainyardException.class)
               .until(probe::sendTestRecord, Objects::nonNull);
+      long began = System.nanoTime();
       TestRecord second = probe.sendTestRecord();
+      double measured = (System.nanoTime() - began) / 1e6;
 
       assertThat(first.topic()).isEqualTo(Topics.TEST.topicName());
       assertThat(second.offset()).isEqualTo(first.offset() + 1);
-      assertThat(second.milliseconds()).isNotNegative();
+      assertThat(second.milliseconds()).isBetween(0.0, Math.ceil(measured));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.store.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.session.Request;
@@ -11,12 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real session in which one node does not list its table {@code under_replicated}. Only overload
- * makes a node really miss a table.
+ * A real session in which one node times out once, and then does not list its table {@code
+ * under_replicated}. Only overload makes a node really miss a table.
  */
 final class NodeWithoutTable extends SessionWrapper implements CqlSession {
   final List<SimpleStatement> creations = new ArrayList<>();
   private final Node node;
+  private int questions;
 
   NodeWithoutTable(CqlSession session, Node node) {
     super(session);
@@ -30,6 +32,9 @@ final class NodeWithoutTable extends SessionWrapper implements CqlSession {
       if (query.startsWith("CREATE")) {
         creations.add(statement);
       } else if (query.contains("system_schema.tables") && node.equals(statement.getNode())) {
+        if (questions++ == 0) {
+          throw new DriverTimeoutException("The node is busy.");
+        }
         return super.execute(
             statement.setQuery(query + " AND table_name < 'under_replicated'"), result);
       }

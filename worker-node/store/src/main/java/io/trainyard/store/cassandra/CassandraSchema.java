@@ -51,6 +51,8 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   /** How long new nodes may take to agree on the schema. */
   private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(20);
 
+  private static final int REPAIR_TRIES = 3;
+
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE (\\w+) ([^;]+);");
 
   /** The columns and keys of each table, by its name. */
@@ -74,9 +76,8 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
     if (!missingTables().isEmpty()) {
       createMissing(tableListener);
     }
-    List<Node> up = nodesUp();
-    if (up.size() > 1) {
-      up.forEach(this::createMissedTables);
+    if (session.getMetadata().getNodes().size() > 1) {
+      nodesUp().forEach(this::createMissedTables);
     }
   }
 
@@ -102,20 +103,17 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
    * does not answer must not stop the master.
    */
   private void createMissedTables(Node node) {
-    try {
-      List<String> missed = tablesMissingOn(node);
-      if (!missed.isEmpty()) {
-        log.warn(
-            "Cassandra node {} has missed the tables {}; creating them there",
-            node.getEndPoint(),
-            missed);
-        createAll(missed, Optional.of(node));
+    for (int i = 0; i < REPAIR_TRIES && node.getState() == NodeState.UP; i++) {
+      try {
+        List<String> missed = tablesMissingOn(node);
+        if (!missed.isEmpty()) {
+          log.warn("Creating the tables {}, which {} has missed", missed, node.getEndPoint());
+          createAll(missed, Optional.of(node));
+        }
+        return;
+      } catch (DriverException | TrainyardException e) {
+        log.warn("Cassandra node {} has not confirmed its tables", node.getEndPoint(), e);
       }
-    } catch (DriverException | TrainyardException e) {
-      log.warn(
-          "Cassandra node {} may lack tables; the next start checks it again",
-          node.getEndPoint(),
-          e);
     }
   }
 
