@@ -36,6 +36,8 @@ jobs:
       - if: runner.os == 'macOS'
         run: brew install valkey
       - run: ./mvnw --batch-mode --no-transfer-progress -Plint verify
+      - name: Test the fast path with narrower vectors
+        run: ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong test -pl worker-node/simd -am
       - name: Test the clients and models of released versions
         if: matrix.java == 17
         run: >-

@@ -17,7 +17,7 @@
   <properties>
     <unrehearsed>true</unrehearsed>
     <!-- The cluster starts in one JVM while the window waits for its events in the other. -->
-    <program.forks>2</program.forks>
+    <program.forks>${test.forks}</program.forks>
     <trainyard.home>${project.build.directory}/trainyard</trainyard.home>
     <!-- JavaFX draws into memory and needs no display. -->
     <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>

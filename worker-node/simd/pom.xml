@@ -75,6 +75,7 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- Repeats all tests, whatever their tags. -->
       <id>long</id>
       <build>
         <plugins>
@@ -89,7 +90,7 @@
                 </goals>
                 <configuration>
                   <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=16</argLine>
-                  <groups>none()</groups>
+                  <groups>any() | none()</groups>
                   <reportNameSuffix>narrow</reportNameSuffix>
                 </configuration>
               </execution>
@@ -101,7 +102,7 @@
                 </goals>
                 <configuration>
                   <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=32</argLine>
-                  <groups>none()</groups>
+                  <groups>any() | none()</groups>
                   <reportNameSuffix>middle</reportNameSuffix>
                 </configuration>
               </execution>
