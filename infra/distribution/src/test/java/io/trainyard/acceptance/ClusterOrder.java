@@ -4,11 +4,10 @@ import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
-import org.junit.jupiter.api.Order;
 
 /**
  * Runs the test classes without a cluster first, and those that share one after each other, so that
- * each cluster starts once. Within a group, {@link Order} comes before the name.
+ * each cluster starts once. Within a group, {@link ClassPosition} comes before the name.
  */
 public final class ClusterOrder implements ClassOrderer {
   /** For a class that reads all runs of a shared cluster. */
@@ -31,6 +30,6 @@ public final class ClusterOrder implements ClassOrderer {
   }
 
   private static int orderOf(ClassDescriptor test) {
-    return test.findAnnotation(Order.class).map(Order::value).orElse(Order.DEFAULT);
+    return test.findAnnotation(ClassPosition.class).map(ClassPosition::value).orElse(LAST / 2);
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Another user of the computer tries to take the ports of a cluster while nobody listens there. */
 @Tag("long")
 @OwnCluster(OwnCluster.SHARED)
-@Order(ClusterOrder.LAST)
+@ClassPosition(ClusterOrder.LAST)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PortGuardIT {
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);

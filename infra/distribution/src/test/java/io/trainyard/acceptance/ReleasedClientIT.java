@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @EnumSource(Release.class)
 @SuppressWarnings("NullAway.Init")
 @OwnCluster(OwnCluster.SHARED)
-@Order(ClusterOrder.WHILE_EMPTY)
+@ClassPosition(ClusterOrder.WHILE_EMPTY)
 class ReleasedClientIT {
   private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
   private static final String PICTURE_RUN = "CNN on pictures";

@@ -2,6 +2,7 @@ package io.trainyard.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.ClassPosition;
 import io.trainyard.acceptance.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same library, so one waits while the other downloads it.
  */
 @Tag("long")
-@Order(1) // It only waits, which costs nothing while other suites still run.
+@ClassPosition(1) // It only waits, which costs nothing while other suites still run.
 class SlowDownloadIT {
   private static final Path ROOT = RepositoryTest.root();
 

@@ -24,7 +24,9 @@ public final class TestSummary {
       throw new IllegalStateException(
           "No test has run. Is the name right, and does it need -Plong or -Pfaults?");
     }
-    String count = TestReport.count(reports);
+    String count =
+        "The reports, with the reason for each skip, are in target/test-reports of each module.%n%s"
+            .formatted(TestReport.count(reports));
     // Only this comes after Maven's own summary.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println(count)));
   }
