@@ -240,7 +240,7 @@ say "Offline: the doctor"
 open_screen
 offline DISPLAY="$display" trainyard doctor | tee "$results/doctor.txt" || fail "the doctor reports an error"
 # The package only recommends the converters of photos and sounds, so this system lacks them.
-warnings=$(awk '$1 == "!" { print $2 }' "$results/doctor.txt" | paste -sd ' ')
+warnings=$(awk '$1 == "!" || $1 == "✗" { print $2 }' "$results/doctor.txt" | paste -sd ' ')
 [ "$warnings" = 'Photos Sounds' ] || fail "the doctor warns of: $warnings"
 
 say "Offline: the first training, on synthetic digits"

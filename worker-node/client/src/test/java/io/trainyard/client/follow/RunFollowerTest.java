@@ -118,12 +118,7 @@ class RunFollowerTest {
   @Test
   void waitsForASlowListenerAfterTheEnd() throws Exception {
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    node.on(
-        "/api/v1/runs/r",
-        exchange -> {
-          begun.join();
-          answer(exchange, RunState.SUCCEEDED, "");
-        });
+    succeedAfter(begun);
     node.on("/logs/stream", exchange -> send(exchange, BEGINNING + LAST));
     StreamListener slow =
         event -> {
@@ -145,12 +140,7 @@ class RunFollowerTest {
   @Test
   void waitsForTheLastEventsOfASilentStream() throws Exception {
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    node.on(
-        "/api/v1/runs/r",
-        exchange -> {
-          begun.join();
-          answer(exchange, RunState.SUCCEEDED, "");
-        });
+    succeedAfter(begun);
     node.on(
         "/logs/stream",
         exchange -> {
@@ -325,5 +315,14 @@ class RunFollowerTest {
 
   private static void send(HttpExchange exchange, String events) throws IOException {
     StubNode.answer(exchange, 200, "text/event-stream", events.getBytes(UTF_8));
+  }
+
+  private void succeedAfter(CompletableFuture<Void> begun) {
+    node.on(
+        "/api/v1/runs/r",
+        exchange -> {
+          begun.join();
+          answer(exchange, RunState.SUCCEEDED, "");
+        });
   }
 }

@@ -170,20 +170,26 @@ class HostileRequestsTest {
     assertStillServing();
   }
 
+  private String expectingContinue() {
+    return "POST /send_task/cnn HTTP/1.1\r\nHost: localhost:"
+        + node.port()
+        + "\r\nContent-Type: application/json\r\nContent-Length: 2\r\nExpect: 100-continue\r\n";
+  }
+
   @Test
-  void aClientThatWaitsForContinueGetsPermissionOrAnError() throws Exception {
-    String head =
-        "POST /send_task/cnn HTTP/1.1\r\nHost: localhost:"
-            + node.port()
-            + "\r\nContent-Type: application/json\r\nContent-Length: 2\r\nExpect: 100-continue\r\n";
+  void aClientThatWaitsForContinueGetsPermission() throws Exception {
     try (RawHttpClient raw = new RawHttpClient(node.port())) {
-      raw.send(head + "Authorization: " + node.authorization + "\r\n\r\n");
+      raw.send(expectingContinue() + "Authorization: " + node.authorization + "\r\n\r\n");
       raw.readUntil("HTTP/1.1 100 Continue\r\n\r\n");
       raw.send("{}").readUntil("HTTP/1.1 202");
     }
-    try (RawHttpClient raw = new RawHttpClient(node.port())) {
-      assertThat(raw.send(head + "\r\n").readUntil("\r\n")).startsWith("HTTP/1.1 401");
-    }
+  }
+
+  @Test
+  @Tag(TestWebServer.AWAITS_TIMEOUT)
+  void aClientThatWaitsForContinueWithoutATokenIsRejectedAndDisconnected() throws Exception {
+    assertThat(RawHttpClient.call(node.port(), expectingContinue() + "\r\n"))
+        .startsWith("HTTP/1.1 401");
   }
 
   @Test

@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 
 /** Sends raw text to a server, including invalid HTTP. */
 final class RawHttpClient implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 120_000;
+  /** Below the default keep-alive timeout, which would close any connection. */
+  private static final int PATIENCE_MILLIS = 60_000;
 
   private final Socket socket;
   private final InputStream in;
