@@ -6,12 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Recognises drives on which processes cannot share the write-ahead log of SQLite. */
 public final class NetworkDrive {
-  private static final Logger LOG = LoggerFactory.getLogger(NetworkDrive.class);
 
   /** As Linux and macOS name them; 9p and drvfs are the drives of Windows in WSL. */
   private static final Pattern TYPES =
@@ -28,7 +26,11 @@ public final class NetworkDrive {
       return isRemote(real.toString(), Files.getFileStore(real).type())
           || (Kernel32.isAvailable() && Kernel32.isOnRemoteDrive(real));
     } catch (IOException e) {
-      LOG.atDebug().setCause(e).log("the file system of the home is unknown");
+      // Not a constant, because setting up the log would delay every start.
+      LoggerFactory.getLogger(NetworkDrive.class)
+          .atDebug()
+          .setCause(e)
+          .log("the file system of the home is unknown");
       return false;
     }
   }
