@@ -32,7 +32,8 @@ final class ActivationLayer implements Layer {
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     pass.forEachItem(
-        numbers, item -> Elementwise.multiply(slopes.row(item), error.row(item), numbers));
+        numbers,
+        item -> Elementwise.multiply(slopes.row(pass.forwardRow(item)), error.row(item), numbers));
     return error;
   }
 }

@@ -125,7 +125,7 @@ final class DenseLayer implements Layer {
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     int items = pass.items();
     Arrays.fill(biases, 0);
-    splitUnits(pass, 6L * items, (first, end) -> takeError(error, first, end, items));
+    splitUnits(pass, 6L * items, (first, end) -> takeError(error, first, end, pass));
     gradient.accept(parameters.first() + inputs * units, biases, 0, units, false);
     inputError.reserve(parameters.ofFirstLayer() ? 0 : items, inputs);
     if (!parameters.ofFirstLayer()) {
@@ -144,7 +144,8 @@ final class DenseLayer implements Layer {
   private void passGradient(Pass pass, GradientReceiver gradient) {
     for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
       Columns columns = columnsFrom(from);
-      packedInput.pack(input.from(0, from), pass.items(), columns.count, pass.splitter());
+      packedInput.pack(
+          pass.select(input).from(0, from), pass.items(), columns.count, pass.splitter());
       splitUnits(
           pass,
           (long) columns.count * (4 + pass.items() / PRODUCTS_PER_COPY),
@@ -153,10 +154,11 @@ final class DenseLayer implements Layer {
   }
 
   /** Computes the error of the sums of some units, and the gradient of their biases. */
-  private void takeError(Matrix error, int first, int end, int items) {
+  private void takeError(Matrix error, int first, int end, Pass pass) {
+    int items = pass.items();
     for (int item = 0; item < items; item++) {
       if (relu) {
-        Elementwise.reluError(output.row(item), error.row(item), first, end);
+        Elementwise.reluError(output.row(pass.forwardRow(item)), error.row(item), first, end);
       }
       Elementwise.add(error.row(item), biases, first, end);
     }

@@ -46,7 +46,11 @@ final class DropoutLayer implements Layer {
     long seed = pass.seed() + ((long) layer << Integer.SIZE) + pass.firstItem();
     pass.forEachItem(
         8L * numbers,
-        item -> drop(source.row(item), destination.row(item), new SplittableRandom(seed + item)));
+        item ->
+            drop(
+                source.row(item),
+                destination.row(item),
+                new SplittableRandom(seed + pass.forwardRow(item))));
     return destination;
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** One step of a {@link SimdNetwork}. Each row of its matrices is an item. Not thread-safe. */
 public interface Layer {
@@ -30,6 +31,7 @@ public interface Layer {
    * parameters at once, so a layer must not read a parameter after it has passed on its gradient.
    *
    * @param error of the output; may be changed
+   * @param pass may have only some items of the forward pass; both errors have a row for each
    * @return the error of the input; the first layer of a network does not compute it
    */
   Matrix backward(Matrix error, Pass pass, GradientReceiver gradient);
@@ -40,8 +42,36 @@ public interface Layer {
    * @param firstItem its place in the batch
    * @param learning whether a backward pass follows
    * @param seed of the batch's random numbers
+   * @param sample for each item, its row in the forward pass; null if the pass has all items
    */
-  record Pass(int firstItem, int items, boolean learning, long seed, Splitter splitter) {
+  @SuppressWarnings("ArrayRecordComponent")
+  record Pass(
+      int firstItem,
+      int items,
+      boolean learning,
+      long seed,
+      Splitter splitter,
+      int @Nullable [] sample) {
+
+    public Pass(int firstItem, int items, boolean learning, long seed, Splitter splitter) {
+      this(firstItem, items, learning, seed, splitter, null);
+    }
+
+    /** The backward pass of some items of this forward pass. */
+    Pass only(int[] rows) {
+      return new Pass(firstItem, rows.length, learning, seed, splitter, rows);
+    }
+
+    /** The row that an item had in the forward pass. */
+    public int forwardRow(int item) {
+      return sample == null ? item : sample[item];
+    }
+
+    /** The live rows of this pass's items in a matrix of the forward pass. */
+    Matrix select(Matrix ofForward) {
+      return sample == null ? ofForward : ofForward.select(sample);
+    }
+
     /** Spreads work on single items over the threads; see {@link Splitter} for the cost. */
     void forEachItem(long costEach, IntConsumer item) {
       splitter.forEachRow(items, costEach, item);

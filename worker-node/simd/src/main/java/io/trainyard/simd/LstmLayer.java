@@ -32,7 +32,12 @@ final class LstmLayer implements Layer {
   record Shape(int inputs, int steps, int units, boolean lastOnly) {}
 
   /** After the backward pass, the gates hold the errors of their sums. */
-  record Step(Matrix sources, Matrix gates, Matrix state) {}
+  record Step(Matrix sources, Matrix gates, Matrix state) {
+
+    Step of(Pass pass) {
+      return new Step(pass.select(sources), pass.select(gates), pass.select(state));
+    }
+  }
 
   LstmLayer(LayerParameters parameters, Shape shape) {
     this.parameters = parameters;
@@ -98,15 +103,16 @@ final class LstmLayer implements Layer {
     sourceErrors.clear(items, weights.sources());
     stateErrors.clear(items, shape.units);
     inputError.reserve(parameters.ofFirstLayer() ? 0 : items, shape.inputs * shape.steps);
-    splitItems(pass, (from, to) -> goBack(error, from, to, pass));
-    weights.passGradient(history, pass, gradient);
+    List<Step> steps = history.stream().map(step -> step.of(pass)).toList();
+    splitItems(pass, (from, to) -> goBack(error, steps, from, to, pass));
+    weights.passGradient(steps, pass, gradient);
     return inputError;
   }
 
-  private void goBack(Matrix error, int from, int to, Pass pass) {
+  private void goBack(Matrix error, List<Step> steps, int from, int to, Pass pass) {
     LstmCell cell = new LstmCell(shape.units);
     for (int t = shape.steps - 1; t >= 0; t--) {
-      Step step = history.get(t);
+      Step step = steps.get(t);
       for (int item = from; item < to; item++) {
         addOutputError(error.row(item), t, sourceErrors.row(item));
         cell.backward(
@@ -143,7 +149,9 @@ final class LstmLayer implements Layer {
   }
 
   private float[] stateBefore(int t, int item, Pass pass) {
-    return t == 0 ? zeros : history.get(pass.learning() ? t - 1 : 0).state.row(item);
+    return t == 0
+        ? zeros
+        : history.get(pass.learning() ? t - 1 : 0).state.row(pass.forwardRow(item));
   }
 
   private void gatherSources(float[] before, float[] sequence, int t, float[] sources) {

@@ -63,7 +63,8 @@ final class ScaleLayer implements Layer {
     Arrays.fill(biasGradient, 0);
     for (int item = 0; item < pass.items(); item++) {
       float[] ofItem = error.row(item);
-      Elementwise.multiplyAdd(input.row(item), ofItem, weightGradient, weightGradient, numbers);
+      Elementwise.multiplyAdd(
+          input.row(pass.forwardRow(item)), ofItem, weightGradient, weightGradient, numbers);
       Elementwise.add(ofItem, biasGradient, 0, numbers);
       Elementwise.multiply(weights, ofItem, numbers);
     }

@@ -27,6 +27,7 @@ public final class SimdNetwork {
   private final List<Layer> layers;
   private final Splitter splitter;
   private final int sliceItems;
+  private final boolean samples;
   private final Matrix input = new Matrix();
 
   /** Turns the output of the last layer for an item into its error, in place. */
@@ -43,7 +44,9 @@ public final class SimdNetwork {
    */
   public record LearningMemory(FloatBuffer state, FloatBuffer gradient) {}
 
-  SimdNetwork(FloatBuffer parameters, int inputs, List<Layer> layers, Threads threads) {
+  SimdNetwork(
+      FloatBuffer parameters, int inputs, List<Layer> layers, boolean samples, Threads threads) {
+    this.samples = samples;
     this.splitter = new Splitter(threads);
     this.parameters = parameters;
     this.inputs = inputs;
@@ -76,7 +79,7 @@ public final class SimdNetwork {
 
   /** Returns the output of the last layer, item by item. */
   public float[] predict(float[] features, int items) {
-    int outputs = layers.get(layers.size() - 1).outputs();
+    int outputs = outputs();
     float[] result = new float[items * outputs];
     for (int first = 0; first < items; first += sliceItems) {
       Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0, splitter);
@@ -86,7 +89,7 @@ public final class SimdNetwork {
   }
 
   private void predictSlice(float[] features, Pass pass, float[] result, int outputs) {
-    Matrix output = forward(features, pass, layers.size());
+    Matrix output = forward(features, pass);
     for (int item = 0; item < pass.items(); item++) {
       System.arraycopy(output.row(item), 0, result, (pass.firstItem() + item) * outputs, outputs);
     }
@@ -131,51 +134,30 @@ public final class SimdNetwork {
 
   private void learnSlice(
       float[] features, Pass pass, OutputError error, GradientReceiver gradient) {
-    int last = layers.size() - 1;
-    Matrix hidden = forward(features, pass, last);
-    Matrix[] errors = new Matrix[1];
-    besideLastLayer(pass, () -> errors[0] = learnLastLayer(hidden, pass, error, gradient));
-    for (int i = last - 1; i >= 0; i--) {
-      errors[0] = layers.get(i).backward(errors[0], pass, gradient);
-    }
-  }
-
-  /**
-   * A narrow last layer and the loss take one thread, so another transposes a sparse input
-   * meanwhile.
-   */
-  private void besideLastLayer(Pass pass, Runnable lastLayer) {
-    if (layers.size() > 1
-        && layers.get(0) instanceof DenseLayer first
-        && first.sparseInput().needsTranspose()
-        && layers.get(layers.size() - 1).outputs() <= DenseLayer.UNIT_STEP) {
-      List<Runnable> both = List.of(lastLayer, () -> first.sparseInput().transpose(pass));
-      splitter.forEach(both.size(), i -> both.get(i).run());
-    } else {
-      lastLayer.run();
-    }
-  }
-
-  /** Returns the error of its input. */
-  private Matrix learnLastLayer(
-      Matrix hidden, Pass pass, OutputError error, GradientReceiver gradient) {
-    Layer last = layers.get(layers.size() - 1);
-    Matrix output = last.forward(hidden, pass);
+    Matrix output = forward(features, pass);
     for (int item = 0; item < pass.items(); item++) {
       error.compute(pass.firstItem() + item, output.row(item));
     }
-    return last.backward(output, pass, gradient);
+    Pass back = samples ? ImportanceSample.draw(output, outputs(), pass) : pass;
+    Matrix errors = back.select(output);
+    for (int i = layers.size() - 1; i >= 0; i--) {
+      errors = layers.get(i).backward(errors, back, gradient);
+    }
   }
 
-  private Matrix forward(float[] features, Pass pass, int layerCount) {
+  private int outputs() {
+    return layers.get(layers.size() - 1).outputs();
+  }
+
+  private Matrix forward(float[] features, Pass pass) {
     Matrix numbers = input.reserve(pass.items(), inputs);
     pass.forEachItem(
         2L * inputs,
         item ->
             System.arraycopy(
                 features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs));
-    for (int i = 0; i < layerCount; i++) {
-      numbers = layers.get(i).forward(numbers, pass);
+    for (Layer layer : layers) {
+      numbers = layer.forward(numbers, pass);
     }
     return numbers;
   }

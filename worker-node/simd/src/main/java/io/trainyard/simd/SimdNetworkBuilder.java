@@ -15,6 +15,8 @@ public final class SimdNetworkBuilder {
   /** Of the sequence that the next layer receives. */
   private int steps;
 
+  private boolean samples;
+
   /**
    * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
    */
@@ -87,6 +89,11 @@ public final class SimdNetworkBuilder {
     layers.add(new DropoutLayer(outputs(), kept, layers.size()));
   }
 
+  /** Takes only an {@link ImportanceSample} of each slice through the backward pass. */
+  public void sampleBackwardPasses() {
+    samples = true;
+  }
+
   /**
    * Returns the network.
    *
@@ -98,7 +105,7 @@ public final class SimdNetworkBuilder {
       throw new IllegalStateException(
           "the layers have " + used + " of " + parameters.limit() + " parameters");
     }
-    return new SimdNetwork(parameters, inputs, layers, threads);
+    return new SimdNetwork(parameters, inputs, layers, samples, threads);
   }
 
   private LayerParameters nextParameters() {

@@ -35,7 +35,6 @@ final class SparseInput {
   private final SparseRows byInput = new SparseRows();
   private final WeightOrder order;
   private List<ParameterUpdate.Place> reorderable = List.of();
-  private boolean needsTranspose;
 
   SparseInput(LayerParameters parameters, int inputs, int units) {
     this.parameters = parameters;
@@ -78,7 +77,6 @@ final class SparseInput {
     } else {
       order.makeByUnit();
     }
-    needsTranspose = pays;
     return pays;
   }
 
@@ -119,22 +117,9 @@ final class SparseInput {
     return workspace.sparsePanel.packTransposed(weights.whole(), count, depth);
   }
 
-  /** Whether {@link #transpose} has work to do. */
-  boolean needsTranspose() {
-    return needsTranspose;
-  }
-
-  /** The part of {@link #passGradient} that needs no error, and so may be done earlier. */
-  void transpose(Pass pass) {
-    if (needsTranspose) {
-      byInput.transpose(byItem, pass.items(), inputs, pass.splitter());
-      needsTranspose = false;
-    }
-  }
-
   /** Passes on the gradient of the weights, for the error of the sums. */
   void passGradient(Matrix error, Pass pass, GradientReceiver receiver) {
-    transpose(pass);
+    byInput.transpose(byItem, pass, inputs);
     forEachPanel(
         pass,
         (first, end) -> {

@@ -4,6 +4,7 @@ import static io.trainyard.simd.SparsePanel.DEPTH;
 import static io.trainyard.simd.SparsePanel.WIDTH;
 import static io.trainyard.simd.VectorWidth.INDEX;
 
+import io.trainyard.simd.Layer.Pass;
 import java.util.Arrays;
 
 /**
@@ -83,30 +84,33 @@ final class SparseRows {
     }
   }
 
-  /** Takes the transpose of a factor of this size. */
-  void transpose(SparseRows source, int rows, int columns, Splitter splitter) {
+  /** Takes the transpose of the rows of a factor that belong to a pass. */
+  void transpose(SparseRows source, Pass pass, int columns) {
+    int rows = pass.items();
     reserve(columns, rows);
-    splitter.forEachRow(
-        (columns - 1) / DEPTH + 1,
-        8L * DEPTH * rows,
-        panel -> {
-          for (int from = 0; from < rows; from += DEPTH) {
-            sort(
-                source.parts[panel],
-                from,
-                Math.min(rows, from + DEPTH),
-                panel * DEPTH,
-                Math.min(DEPTH, columns - panel * DEPTH));
-          }
-        });
+    pass.splitter()
+        .forEachRow(
+            (columns - 1) / DEPTH + 1,
+            8L * DEPTH * rows,
+            panel -> {
+              for (int from = 0; from < rows; from += DEPTH) {
+                sort(
+                    source.parts[panel],
+                    pass,
+                    from,
+                    panel * DEPTH,
+                    Math.min(DEPTH, columns - panel * DEPTH));
+              }
+            });
   }
 
   /** A counting sort of some rows by column. */
-  private void sort(Part source, int firstRow, int endRow, int firstColumn, int columns) {
+  private void sort(Part source, Pass pass, int firstRow, int firstColumn, int columns) {
+    int endRow = Math.min(pass.items(), firstRow + DEPTH);
     Part sorted = parts[firstRow / DEPTH];
     int[] next = new int[columns];
     for (int row = firstRow; row < endRow; row++) {
-      count(source, row, next);
+      count(source, pass.forwardRow(row), next);
     }
     for (int column = 0, at = firstColumn * DEPTH; column < columns; column++) {
       sorted.starts[firstColumn + column] = at;
@@ -115,7 +119,7 @@ final class SparseRows {
     }
     System.arraycopy(sorted.starts, firstColumn, next, 0, columns);
     for (int row = firstRow; row < endRow; row++) {
-      scatter(source, row, sorted, next);
+      scatter(source, pass.forwardRow(row), row % DEPTH * WIDTH, sorted, next);
     }
   }
 
@@ -125,8 +129,7 @@ final class SparseRows {
     }
   }
 
-  private static void scatter(Part source, int row, Part sorted, int[] next) {
-    int place = row % DEPTH * WIDTH;
+  private static void scatter(Part source, int row, int place, Part sorted, int[] next) {
     for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
       int at = next[(source.places[i] & INDEX) / WIDTH]++;
       sorted.values[at] = source.values[i];

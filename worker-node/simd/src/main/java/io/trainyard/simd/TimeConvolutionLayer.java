@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import java.nio.FloatBuffer;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -148,8 +149,14 @@ final class TimeConvolutionLayer implements Layer {
   }
 
   private Pass ofPatches(Pass pass) {
-    return new Pass(
-        0, pass.items() * shape.outputSteps(), pass.learning(), pass.seed(), pass.splitter());
+    int steps = shape.outputSteps();
+    Pass all = new Pass(0, pass.items() * steps, pass.learning(), pass.seed(), pass.splitter());
+    if (pass.sample() == null) {
+      return all;
+    }
+    int[] rows = new int[all.items()];
+    Arrays.setAll(rows, row -> pass.forwardRow(row / steps) * steps + row % steps);
+    return all.only(rows);
   }
 
   private void gather(float[] sequence, int start, float[] patch) {

@@ -40,7 +40,8 @@ final class TimeMaximumLayer implements Layer {
     inputError.clear(pass.items(), features * steps);
     for (int item = 0; item < pass.items(); item++) {
       for (int feature = 0; feature < features; feature++) {
-        inputError.row(item)[peak(input.row(item), feature)] = error.row(item)[feature];
+        inputError.row(item)[peak(input.row(pass.forwardRow(item)), feature)] =
+            error.row(item)[feature];
       }
     }
     return inputError;

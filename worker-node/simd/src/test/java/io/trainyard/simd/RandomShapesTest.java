@@ -3,10 +3,12 @@ package io.trainyard.simd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.SimdNetwork.LearningMemory;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +42,7 @@ class RandomShapesTest {
     }
   }
 
-  /** A sparse input is sorted beside the loss. */
+  /** Half of these keep their first weights in the order of a sparse input. */
   @Test
   void denseLayersWithFewOutputs() {
     for (int i = 0; i < NETWORKS; i++) {
@@ -131,41 +133,66 @@ class RandomShapesTest {
             numbers(size(9) * inputs, 1),
             numbers(size(140) * inputs, 0.1),
             numbers(size(40) * inputs, 1));
-    List<float[]> results = List.of(start.clone(), start.clone());
-    for (int i = 0; i < 2; i++) {
-      SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(results.get(i)), item);
-      layers.accept(builder);
-      SimdNetwork network = builder.build(new Backwards(1 + i * size(8)));
-      // On a new thread, because the working memory of a larger network would hide a fault.
-      CompletableFuture.runAsync(
-              () -> learn(network, parameters, batches, inputs), task -> new Thread(task).start())
-          .join();
-    }
-    assertThat(results.get(1))
+    Training training = new Training(item, layers, start, batches);
+    int threads = 1 + size(8);
+
+    assertThat(training.run(threads, false, (row, output) -> output[0] -= 1))
         .as("on several threads, for %s", item)
-        .isEqualTo(results.get(0))
+        .isEqualTo(training.run(1, false, (row, output) -> output[0] -= 1))
         .isNotEqualTo(start)
         .doesNotContain(Float.NaN);
+    assertThat(training.run(threads, true, RandomShapesTest::everyThird))
+        .as("without the items that have no error, for %s", item)
+        .isEqualTo(training.run(1, true, RandomShapesTest::everyThird))
+        .containsExactly(training.run(1, false, RandomShapesTest::everyThird), within(1e-5f));
   }
 
-  private static void learn(
-      SimdNetwork network, int parameters, List<float[]> batches, int inputs) {
-    LearningMemory memory =
-        new LearningMemory(FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
-    OptimizerStep step =
-        new OptimizerStep(
-            new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1),
-            1e-3,
-            0,
-            0,
-            0.1,
-            List.of(new OptimizerStep.Group(0, parameters, 1)));
-    for (float[] batch : batches) {
-      assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
-      network.learn(
-          batch, batch.length / inputs, 1, (item, output) -> output[0] -= 1, step, memory);
+  /** Errors of one length all take part in a sample, and are not scaled. */
+  private static void everyThird(int item, float[] output) {
+    Arrays.fill(output, item % 3 == 1 ? 1 : 0);
+  }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Training(
+      List<Integer> item,
+      Consumer<SimdNetworkBuilder> layers,
+      float[] start,
+      List<float[]> batches) {
+
+    float[] run(int threads, boolean samples, SimdNetwork.OutputError error) {
+      float[] result = start.clone();
+      SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(result), item);
+      layers.accept(builder);
+      if (samples) {
+        builder.sampleBackwardPasses();
+      }
+      SimdNetwork network = builder.build(new Backwards(threads));
+      // On a new thread, because the working memory of a larger network would hide a fault.
+      CompletableFuture.runAsync(() -> learn(network, error), task -> new Thread(task).start())
+          .join();
+      return result;
     }
-    network.restoreOrder();
+
+    private void learn(SimdNetwork network, SimdNetwork.OutputError error) {
+      int parameters = start.length;
+      int inputs = item.stream().reduce(1, Math::multiplyExact);
+      LearningMemory memory =
+          new LearningMemory(
+              FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
+      OptimizerStep step =
+          new OptimizerStep(
+              new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1),
+              1e-3,
+              0,
+              0,
+              0.1,
+              List.of(new OptimizerStep.Group(0, parameters, 1)));
+      for (float[] batch : batches) {
+        assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
+        network.learn(batch, batch.length / inputs, 1, error, step, memory);
+      }
+      network.restoreOrder();
+    }
   }
 
   private float[] numbers(int length, double density) {

@@ -87,6 +87,8 @@ public final class HyperparameterCatalog {
 
   public static final HyperparameterDefinition<String> ANSWER =
       choice("answer", LEARNING, Sums.TYPICAL, Sums.EXPECTED);
+  public static final HyperparameterDefinition<String> GRADIENT =
+      choice("gradient", LEARNING, "auto", "exact");
   public static final HyperparameterDefinition<Long> FOLDS =
       new HyperparameterDefinition<>("folds", LEARNING, new WholeNumber(1, 20), model -> 1L);
 
@@ -123,6 +125,7 @@ public final class HyperparameterCatalog {
           WARMUP_EPOCHS,
           CLASS_WEIGHTS,
           ANSWER,
+          GRADIENT,
           FOLDS,
           SHIFT,
           ROTATION,

@@ -27,6 +27,7 @@ final class AdapterComputation implements Computation {
   private final TunableEncoder encoder;
   private final Optimizer optimizer;
   private final double weightDecay;
+  private final boolean samples;
   private final NetworkNumbers numbers;
 
   AdapterComputation(
@@ -39,6 +40,7 @@ final class AdapterComputation implements Computation {
     this.encoder = encoder;
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
+    this.samples = Optimizer.maySample(settings, layout.model());
     this.numbers =
         new NetworkNumbers(head, Parameter.sizeOf(encoder.parameters()), optimizer.moments());
   }
@@ -69,7 +71,9 @@ final class AdapterComputation implements Computation {
             positions,
             (output, item) -> {
               loss.backward(item, output);
-              ImportanceSampling.apply(output, SeedMixer.mix(settings.seed(), positions[item]));
+              if (samples) {
+                ImportanceSampling.apply(output, SeedMixer.mix(settings.seed(), positions[item]));
+              }
             });
     clip(gradient, LARGEST_NORM * batch.items());
     OptimizerStep step =

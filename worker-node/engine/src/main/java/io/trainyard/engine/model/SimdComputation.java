@@ -3,6 +3,8 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.architecture.InputFormat;
+import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
@@ -21,6 +23,7 @@ final class SimdComputation implements Computation {
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
+  private final boolean samples;
   private final NetworkNumbers numbers;
   private final UpdaterGroups groups;
 
@@ -41,6 +44,14 @@ final class SimdComputation implements Computation {
     this.groups = new UpdaterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
+    this.samples = classifiesPictures(layout) && Optimizer.maySample(settings, layout.model());
+  }
+
+  /** In other data, one item can make the whole gradient of a weight, such as a rare word's. */
+  private static boolean classifiesPictures(NetworkLayout layout) {
+    return layout.target() instanceof Classes
+        && layout.itemShape().rank() > 1
+        && layout.architecture().inputFormat() != InputFormat.CHANNELS_BY_STEPS;
   }
 
   /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */
@@ -119,6 +130,9 @@ final class SimdComputation implements Computation {
 
   private Optional<SimdNetwork> newLayers() {
     return SimdLayers.of(
-        network.getLayerWiseConfigurations(), layout.networkShape(), numbers.parameters().buffer());
+        network.getLayerWiseConfigurations(),
+        layout.networkShape(),
+        numbers.parameters().buffer(),
+        samples);
   }
 }

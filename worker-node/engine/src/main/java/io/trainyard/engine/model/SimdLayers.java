@@ -46,7 +46,10 @@ final class SimdLayers {
 
   /** Empty if there is a layer that only DL4J has. */
   static Optional<SimdNetwork> of(
-      MultiLayerConfiguration network, List<Integer> itemShape, FloatBuffer parameters) {
+      MultiLayerConfiguration network,
+      List<Integer> itemShape,
+      FloatBuffer parameters,
+      boolean samples) {
     List<Layer> layers = network.getConfs().stream().map(NeuralNetConfiguration::getLayer).toList();
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
     List<Integer> filters = leadingFilters(layers);
@@ -57,6 +60,9 @@ final class SimdLayers {
       if (!add(layer, builder)) {
         return Optional.empty();
       }
+    }
+    if (samples) {
+      builder.sampleBackwardPasses();
     }
     return Optional.of(builder.build(SharedThreads.INSTANCE));
   }

@@ -123,6 +123,7 @@ public record Run(
     Set<String> keys = spec().hyperparameters().additional().keySet();
     return keys.contains(HyperparameterCatalog.ANSWER.key())
             || keys.contains(HyperparameterCatalog.FINE_TUNE.key())
+            || keys.contains(HyperparameterCatalog.GRADIENT.key())
         ? 5
         : 0;
   }

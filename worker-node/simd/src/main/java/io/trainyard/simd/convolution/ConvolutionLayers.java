@@ -123,7 +123,7 @@ public final class ConvolutionLayers implements Layer {
         (stack, share, from, to) -> {
           stack.startBackward(values, version);
           for (int i = from; i < to; i++) {
-            stack.backward(error.row(i), items.get(i));
+            stack.backward(error.row(i), items.get(pass.forwardRow(i)));
           }
           stack.copyGradient(gradients.row(share));
         });
