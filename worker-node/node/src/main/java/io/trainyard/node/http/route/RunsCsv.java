@@ -7,12 +7,20 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.Trial;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes runs as CSV: one line each, with the result and all hyperparameters. */
 final class RunsCsv {
+  /** These come last, so that the columns of released versions keep their places. */
+  private static final List<HyperparameterDefinition<?>> APPENDED =
+      List.of(
+          HyperparameterCatalog.FINE_TUNE,
+          HyperparameterCatalog.ANSWER,
+          HyperparameterCatalog.GRADIENT);
+
   private static final CsvColumns<RunView> COLUMNS = columns();
 
   private RunsCsv() {}
@@ -39,8 +47,9 @@ final class RunsCsv {
             .add("startedAt", RunView::startedAt)
             .add("endedAt", RunView::endedAt);
     addResult(columns);
-    HyperparameterCatalog.all()
-        .forEach(setting -> columns.add(setting.key(), run -> value(setting, run)));
+    HyperparameterCatalog.all().stream()
+        .sorted(Comparator.comparingInt(APPENDED::indexOf))
+        .forEachOrdered(setting -> columns.add(setting.key(), run -> value(setting, run)));
     return columns;
   }
 

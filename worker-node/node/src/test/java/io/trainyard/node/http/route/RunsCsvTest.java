@@ -38,4 +38,15 @@ class RunsCsvTest {
             Integer.toString(run.hyperparameters().epochs()));
     assertThat(Csv.read(csv)).isEmpty();
   }
+
+  @Test
+  void theReleasedColumnsKeepTheirPlaces() {
+    assertThat(RunsCsv.of(List.of()))
+        .contains(
+            "runId,name,state,model,dataset,datasetId,tags,notes,archived,searchId,trial,"
+                + "submittedAt,startedAt,endedAt,metric,validationScore,testScore,estimate,low,high,"
+                + "baseline,modelId,trainedEpochs,epochs,batchSize,learningRate,seed,encoder,recipe,"
+                + "trees,units,filters,dropout,optimizer,weightDecay,schedule,warmupEpochs,"
+                + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,");
+  }
 }
