@@ -170,6 +170,7 @@ final class NewSearchViewModel {
     return HyperparameterCatalog.all().stream()
         .filter(model.get()::has)
         .filter(known -> known != HyperparameterCatalog.FINE_TUNE)
+        .filter(known -> known != HyperparameterCatalog.GRADIENT)
         .filter(known -> !taken.contains(known.key()) && isUseful(known))
         .toList();
   }

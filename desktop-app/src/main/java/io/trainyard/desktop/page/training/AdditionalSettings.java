@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
@@ -102,7 +103,18 @@ final class AdditionalSettings {
     return HyperparameterCatalog.additional().stream()
         .filter(one -> model.has(one) && suitsDataset(one))
         .filter(one -> one != HyperparameterCatalog.FINE_TUNE || canFineTune)
+        .filter(one -> one != HyperparameterCatalog.GRADIENT || samplesGradient(model))
         .toList();
+  }
+
+  private boolean samplesGradient(ModelOption model) {
+    DatasetView known = dataset;
+    if (model.pretrained()) {
+      return fineTunes(model);
+    }
+    return known == null
+        || (KindViews.of(known.kind()).offersAugmentation()
+            && LabelType.of(known) instanceof OneClass);
   }
 
   private boolean suitsDataset(HyperparameterDefinition<?> one) {

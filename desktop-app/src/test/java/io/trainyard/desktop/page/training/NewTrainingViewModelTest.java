@@ -216,6 +216,19 @@ class NewTrainingViewModelTest {
   }
 
   @Test
+  void offersTheGradientOnlyWhereItHasAnEffect() {
+    form.useDefaults(SampleOptions.photos(), 120);
+    AdditionalSettings settings = form.additional();
+
+    assertThat(settings.offered(ModelOption.of(ModelType.CNN)))
+        .contains(HyperparameterCatalog.GRADIENT);
+    assertThat(settings.offered(ModelOption.PRETRAINED))
+        .doesNotContain(HyperparameterCatalog.GRADIENT);
+    settings.typed(HyperparameterCatalog.FINE_TUNE, ModelOption.PRETRAINED).set("true");
+    assertThat(settings.offered(ModelOption.PRETRAINED)).contains(HyperparameterCatalog.GRADIENT);
+  }
+
+  @Test
   void theMlpLearnsFromScratchAndOnlyItAugments() {
     ModelOption mlp = ModelOption.of(ModelType.MLP);
     form.useDefaults(SampleOptions.photos(), 120);
