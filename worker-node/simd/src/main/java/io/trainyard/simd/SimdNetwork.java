@@ -5,6 +5,7 @@ import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.tile.Tile;
 import java.nio.FloatBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Learns and predicts with parameters that belong to somebody else, in the order of a DL4J network.
@@ -27,7 +28,7 @@ public final class SimdNetwork {
   private final List<Layer> layers;
   private final Splitter splitter;
   private final int sliceItems;
-  private final boolean samples;
+  private final @Nullable BackwardSample sample;
   private final Matrix input = new Matrix();
 
   /** Turns the output of the last layer for an item into its error, in place. */
@@ -45,8 +46,12 @@ public final class SimdNetwork {
   public record LearningMemory(FloatBuffer state, FloatBuffer gradient) {}
 
   SimdNetwork(
-      FloatBuffer parameters, int inputs, List<Layer> layers, boolean samples, Threads threads) {
-    this.samples = samples;
+      FloatBuffer parameters,
+      int inputs,
+      List<Layer> layers,
+      boolean samplesBackward,
+      Threads threads) {
+    this.sample = samplesBackward ? new BackwardSample(layers) : null;
     this.splitter = new Splitter(threads);
     this.parameters = parameters;
     this.inputs = inputs;
@@ -99,7 +104,7 @@ public final class SimdNetwork {
    * Changes the parameters by one step. They and the memory may be in another order until {@link
    * #restoreOrder}.
    *
-   * @param seed of the dropout
+   * @param seed of the dropout and of the {@link BackwardSample}
    */
   public void learn(
       float[] features,
@@ -138,7 +143,7 @@ public final class SimdNetwork {
     for (int item = 0; item < pass.items(); item++) {
       error.compute(pass.firstItem() + item, output.row(item));
     }
-    Pass back = samples ? ImportanceSample.draw(output, outputs(), pass) : pass;
+    Pass back = sample == null ? pass : sample.draw(output, outputs(), pass);
     Matrix errors = back.select(output);
     for (int i = layers.size() - 1; i >= 0; i--) {
       errors = layers.get(i).backward(errors, back, gradient);

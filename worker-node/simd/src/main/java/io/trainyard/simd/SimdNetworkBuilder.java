@@ -15,7 +15,7 @@ public final class SimdNetworkBuilder {
   /** Of the sequence that the next layer receives. */
   private int steps;
 
-  private boolean samples;
+  private boolean samplesBackward;
 
   /**
    * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
@@ -89,9 +89,9 @@ public final class SimdNetworkBuilder {
     layers.add(new DropoutLayer(outputs(), kept, layers.size()));
   }
 
-  /** Takes only an {@link ImportanceSample} of each slice through the backward pass. */
+  /** Takes only a {@link BackwardSample} of each slice through the backward pass. */
   public void sampleBackwardPasses() {
-    samples = true;
+    samplesBackward = true;
   }
 
   /**
@@ -105,7 +105,7 @@ public final class SimdNetworkBuilder {
       throw new IllegalStateException(
           "the layers have " + used + " of " + parameters.limit() + " parameters");
     }
-    return new SimdNetwork(parameters, inputs, layers, samples, threads);
+    return new SimdNetwork(parameters, inputs, layers, samplesBackward, threads);
   }
 
   private LayerParameters nextParameters() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes do not check the bounds of vectors. This JVM does, for each width in the build. */
@@ -141,10 +142,12 @@ class RandomShapesTest {
         .isEqualTo(training.run(1, false, (row, output) -> output[0] -= 1))
         .isNotEqualTo(start)
         .doesNotContain(Float.NaN);
-    assertThat(training.run(threads, true, RandomShapesTest::everyThird))
+    float[] sampled = training.run(threads, true, RandomShapesTest::everyThird);
+    float[] exact = training.run(1, false, RandomShapesTest::everyThird);
+    assertThat(
+            IntStream.range(0, parameters).mapToDouble(i -> Math.abs(sampled[i] - exact[i])).max())
         .as("without the items that have no error, for %s", item)
-        .isEqualTo(training.run(1, true, RandomShapesTest::everyThird))
-        .containsExactly(training.run(1, false, RandomShapesTest::everyThird), within(1e-5f));
+        .hasValueCloseTo(0.0, within(1e-5));
   }
 
   /** Errors of one length all take part in a sample, and are not scaled. */

@@ -39,7 +39,9 @@ record PeerBenchReport(
     lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds first, then of times.");
     lines.add("The first row of a model is the default run, in which a worker uses all cores.");
     lines.add("PyTorch has its fastest number of threads.");
-    lines.add("OF PEAK is the share of the peak of all cores that Trainyard reaches.");
+    lines.add("Only Trainyard skips the backward pass of most images that it has learned.");
+    lines.add(
+        "OF PEAK is Trainyard's share of the peak of all cores, counting skipped work as done.");
     return lines;
   }
 

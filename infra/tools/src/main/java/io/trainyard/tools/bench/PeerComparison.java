@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param peerThreads how many threads PyTorch used, because it is fastest with them
  * @param speedup Trainyard's speed divided by that of its default run
  * @param testSeconds for one pass over the test split
- * @param peakShare of the {@link MatrixPeak} that Trainyard reaches, 0 to 1; null for a CNN
+ * @param peakShare of the {@link MatrixPeak} that Trainyard reaches, counting the zeros and
+ *     backward passes that it skips; null for a CNN
  * @param runSeconds from the submission to the end of the run
  * @param matched PyTorch's training with its fastest number of threads
  * @param firstRun null unless this is a default run that started its worker in every turn

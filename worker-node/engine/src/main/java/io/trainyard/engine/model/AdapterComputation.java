@@ -27,7 +27,7 @@ final class AdapterComputation implements Computation {
   private final TunableEncoder encoder;
   private final Optimizer optimizer;
   private final double weightDecay;
-  private final boolean samples;
+  private final boolean samplesBackward;
   private final NetworkNumbers numbers;
 
   AdapterComputation(
@@ -40,7 +40,7 @@ final class AdapterComputation implements Computation {
     this.encoder = encoder;
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    this.samples = Optimizer.maySample(settings, layout.model());
+    this.samplesBackward = Computation.maySample(settings, layout);
     this.numbers =
         new NetworkNumbers(head, Parameter.sizeOf(encoder.parameters()), optimizer.moments());
   }
@@ -71,7 +71,7 @@ final class AdapterComputation implements Computation {
             positions,
             (output, item) -> {
               loss.backward(item, output);
-              if (samples) {
+              if (samplesBackward) {
                 ImportanceSampling.apply(output, SeedMixer.mix(settings.seed(), positions[item]));
               }
             });

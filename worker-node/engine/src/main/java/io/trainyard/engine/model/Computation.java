@@ -1,5 +1,7 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import org.jspecify.annotations.Nullable;
@@ -34,4 +36,9 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterCo
    * @param score null if it was not measured for this batch
    */
   record Step(double loss, @Nullable Score score) {}
+
+  /** Whether the gradient of a step may come from an importance sample of its batch. */
+  static boolean maySample(Hyperparameters settings, NetworkLayout layout) {
+    return !settings.get(HyperparameterCatalog.GRADIENT, layout.model()).equals("exact");
+  }
 }

@@ -91,9 +91,4 @@ enum Optimizer {
     return List.of(
         decouplesDecay() ? new WeightDecay(weightDecay, true) : new L2Regularization(weightDecay));
   }
-
-  /** Whether the gradient of a step may come from an importance sample of its batch. */
-  static boolean maySample(Hyperparameters settings, ModelType model) {
-    return !settings.get(HyperparameterCatalog.GRADIENT, model).equals("exact");
-  }
 }

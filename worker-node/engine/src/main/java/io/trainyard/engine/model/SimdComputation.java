@@ -23,7 +23,7 @@ final class SimdComputation implements Computation {
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
-  private final boolean samples;
+  private final boolean samplesBackward;
   private final NetworkNumbers numbers;
   private final UpdaterGroups groups;
 
@@ -44,13 +44,13 @@ final class SimdComputation implements Computation {
     this.groups = new UpdaterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    this.samples = classifiesPictures(layout) && Optimizer.maySample(settings, layout.model());
+    this.samplesBackward = classifiesPictures(layout) && Computation.maySample(settings, layout);
   }
 
   /** In other data, one item can make the whole gradient of a weight, such as a rare word's. */
   private static boolean classifiesPictures(NetworkLayout layout) {
     return layout.target() instanceof Classes
-        && layout.itemShape().rank() > 1
+        && layout.itemShape().pictureChannels() > 0
         && layout.architecture().inputFormat() != InputFormat.CHANNELS_BY_STEPS;
   }
 
@@ -133,6 +133,6 @@ final class SimdComputation implements Computation {
         network.getLayerWiseConfigurations(),
         layout.networkShape(),
         numbers.parameters().buffer(),
-        samples);
+        samplesBackward);
   }
 }

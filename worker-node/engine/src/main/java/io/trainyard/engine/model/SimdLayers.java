@@ -49,7 +49,7 @@ final class SimdLayers {
       MultiLayerConfiguration network,
       List<Integer> itemShape,
       FloatBuffer parameters,
-      boolean samples) {
+      boolean samplesBackward) {
     List<Layer> layers = network.getConfs().stream().map(NeuralNetConfiguration::getLayer).toList();
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
     List<Integer> filters = leadingFilters(layers);
@@ -61,7 +61,7 @@ final class SimdLayers {
         return Optional.empty();
       }
     }
-    if (samples) {
+    if (samplesBackward) {
       builder.sampleBackwardPasses();
     }
     return Optional.of(builder.build(SharedThreads.INSTANCE));

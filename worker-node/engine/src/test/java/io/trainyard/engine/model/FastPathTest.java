@@ -10,6 +10,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
@@ -66,7 +67,7 @@ class FastPathTest {
   void learnsAndPredictsLikeDl4j(
       ModelType model, int rows, int columns, int channels, int largest, String options)
       throws IOException {
-    Hyperparameters settings = settings(options);
+    Hyperparameters settings = settings(options).with(HyperparameterCatalog.GRADIENT, "exact");
     NetworkLayout layout =
         NetworkLayout.of(model, ItemShape.of(rows, columns, channels), 3, settings);
     Network fast = Network.initialise(layout, settings);

@@ -1,11 +1,15 @@
 package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.simd.SimdAvailability;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +21,7 @@ class GradientSettingTest {
   @ParameterizedTest
   @EnumSource(ModelType.class)
   void picturesAreSampledByDefault(ModelType model) {
+    assumeTrue(SimdAvailability.isAvailable(), "this processor has no fused multiply-add");
     ItemShape picture = ItemShape.of(12, 12);
 
     assertThat(memorise(model, picture, Map.of()))
@@ -31,12 +36,49 @@ class GradientSettingTest {
         .isEqualTo(memorise(ModelType.MLP, row, Map.of("gradient", "exact")));
   }
 
+  @ParameterizedTest
+  @EnumSource(ModelType.class)
+  void aResumedSampleHasTheSameBitsOnOtherThreads(ModelType model) {
+    assumeTrue(SimdAvailability.isAvailable(), "this processor has no fused multiply-add");
+    Network first = withDropout(model, "auto");
+    Network resumed = withDropout(model, "auto");
+    Network exact = withDropout(model, "exact");
+    learnTwoSlices(first, 100, 1);
+    resumed.restore(first.state());
+    exact.restore(first.state());
+
+    assertThat(learnTwoSlices(resumed, 3, 5))
+        .isEqualTo(learnTwoSlices(first, 3, 1))
+        .isNotEqualTo(learnTwoSlices(exact, 3, 1));
+    List.of(first, resumed, exact).forEach(Network::release);
+  }
+
+  private static Network withDropout(ModelType model, String gradient) {
+    Hyperparameters settings =
+        new Hyperparameters(
+            1, ITEMS, 0.01, 1, Map.of("dropout", 0.1, "units", List.of(48), "gradient", gradient));
+    return Network.initialise(NetworkLayout.of(model, ItemShape.of(12, 12), 2, settings), settings);
+  }
+
+  private static String learnTwoSlices(Network network, int steps, int threads) {
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try {
+      Batch batch = RandomBatches.batch(network, 150, 1);
+      for (int step = 0; step < steps; step++) {
+        network.learn(batch);
+      }
+      return ParameterHash.of(network);
+    } finally {
+      before.install().close();
+    }
+  }
+
   private static float[] memorise(ModelType model, ItemShape item, Map<String, Object> options) {
     Hyperparameters settings = new Hyperparameters(1, ITEMS, 0.005, 1, options);
     Network network = Network.initialise(NetworkLayout.of(model, item, 2, settings), settings);
     try {
       Batch batch = RandomBatches.batch(network, ITEMS, 1);
-      for (int step = 0; step < 80; step++) {
+      for (int step = 0; step < 160; step++) {
         network.learn(batch);
       }
       float[] answers = network.predict(batch);

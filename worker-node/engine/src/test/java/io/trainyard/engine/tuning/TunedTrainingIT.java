@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.FineTuningRecipe;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemContent;
@@ -105,6 +107,30 @@ class TunedTrainingIT {
       assertAnswers(
           CheckpointFile.readForPrediction(new ByteArrayInputStream(last), last.length),
           whole.heldOut().get(0));
+    }
+  }
+
+  @Test
+  void withAnExactGradientTheSeedChoosesNoItems() throws IOException {
+    assertThat(learn("exact", 1)).isEqualTo(learn("exact", 2));
+    assertThat(learn("auto", 1)).isNotEqualTo(learn("auto", 2));
+  }
+
+  /** The same batch from the same start, until its errors are small. */
+  private FloatArray learn(String gradient, long seed) throws IOException {
+    Hyperparameters settings =
+        new Hyperparameters(1, 4, 0.01, seed, SETTINGS.additional())
+            .with(HyperparameterCatalog.GRADIENT, gradient);
+    try (TunableEncoder encoder = open(at -> SampleItems.row("good"))) {
+      Network network = Network.behind(encoder).create(RUN.layout(), settings);
+      network.restoreParameters(
+          encoder.initialParameters(Network.initialise(RUN.layout(), SETTINGS).parameters(), 1));
+      Batch batch = network.newBatch(1);
+      batch.add(new byte[1]);
+      for (int step = 0; step < 20; step++) {
+        network.learn(batch);
+      }
+      return network.copyParameters();
     }
   }
 

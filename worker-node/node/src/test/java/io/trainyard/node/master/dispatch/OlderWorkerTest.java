@@ -66,6 +66,16 @@ class OlderWorkerTest {
     assertThat(reasonWith(upgraded)).startsWith("waits for a free worker");
   }
 
+  @Test
+  void anExactGradientNeedsFormatFive() {
+    Hyperparameters exact = new Hyperparameters(1, 8, 0.01, 1, Map.of("gradient", "exact"));
+    scenario.then(
+        JournalEvent.Submitted.of(
+            "a", new RunSpec(ModelType.CNN, "released", exact, null, List.of()), "hash"));
+
+    assertThat(scenario.run("a").formatOfSettings()).isEqualTo(5);
+  }
+
   private String reasonWith(Heartbeat.OfWorker worker) {
     workers.onHeartbeat(worker, Instant.EPOCH);
     return reasons.explain(scenario.run("a"), scenario.registry()).sentence();

@@ -2,27 +2,36 @@ package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Chooses the items of a backward pass. An item whose error is shorter than a threshold takes part
- * with a probability in proportion to that length, and then counts so much more. So the expected
- * gradient stays the same. See docs/decisions/0048-importance-sampling.md.
+ * Chooses the items of a backward pass by importance sampling. An item whose error is shorter than
+ * a threshold takes part with a probability in proportion to that length, and then counts so much
+ * more. So the expected gradient stays the same. See docs/decisions/0048-importance-sampling.md.
  */
-final class ImportanceSample {
+final class BackwardSample {
 
   /**
    * As a share of the errors' sum of squares: a batch of 128 items gets the noise of one of 125.
    */
-  static final double ADDED_VARIANCE = 0.02;
+  private static final double ADDED_VARIANCE = 0.02;
+
+  /** With the usual noise, an LSTM loses a little accuracy. */
+  private static final double ADDED_VARIANCE_OF_LSTM = ADDED_VARIANCE / 4;
 
   /** With more of the items, a sample saves too little time to be worth any noise. */
   private static final double LARGEST_SHARE = 0.8;
 
-  private ImportanceSample() {}
+  private final double addedVariance;
+
+  BackwardSample(List<Layer> layers) {
+    boolean recurrent = layers.stream().anyMatch(LstmLayer.class::isInstance);
+    this.addedVariance = recurrent ? ADDED_VARIANCE_OF_LSTM : ADDED_VARIANCE;
+  }
 
   /** Returns the backward pass of a forward pass, and scales the errors of its items. */
-  static Pass draw(Matrix errors, int outputs, Pass forward) {
+  Pass draw(Matrix errors, int outputs, Pass forward) {
     double[] lengths = new double[forward.items()];
     double squares = 0;
     for (int item = 0; item < lengths.length; item++) {
@@ -33,7 +42,7 @@ final class ImportanceSample {
     if (squares == 0 || !Double.isFinite(squares)) {
       return forward;
     }
-    double threshold = threshold(lengths, ADDED_VARIANCE * squares);
+    double threshold = threshold(lengths, addedVariance * squares);
     if (expectedSize(lengths, threshold) > LARGEST_SHARE * lengths.length) {
       return forward;
     }

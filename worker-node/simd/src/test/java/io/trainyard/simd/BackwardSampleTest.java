@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ImportanceSampleTest {
+class BackwardSampleTest {
   private static final int ITEMS = 64;
   private static final int DRAWS = 5_000;
 
@@ -71,7 +71,8 @@ class ImportanceSampleTest {
       errors.row(item)[item % 2] = (float) error.applyAsDouble(item);
     }
     Pass back =
-        ImportanceSample.draw(errors, 2, new Pass(firstItem, ITEMS, true, seed, Splitter.NONE));
+        new BackwardSample(List.of())
+            .draw(errors, 2, new Pass(firstItem, ITEMS, true, seed, Splitter.NONE));
     assertThat(back.items()).isPositive();
     double[] sampled = new double[ITEMS];
     for (int item = 0; item < back.items(); item++) {
