@@ -15,8 +15,7 @@ import io.trainyard.contract.run.RunView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -201,22 +200,21 @@ class TrainCommandTest extends TrainCommandFixture {
   void showsEachNewReasonWhyARunIsQueued() {
     withMnist();
     accepting();
-    CountDownLatch asked = new CountDownLatch(2);
+    AtomicBoolean first = new AtomicBoolean(true);
     cluster.on(
         "/api/v1/runs/" + RUN,
         exchange -> {
           RunView waiting =
-              asked.getCount() == 2
+              first.getAndSet(false)
                   ? ExampleRuns.queued(RUN, null)
                   : ExampleRuns.waiting(RUN, "Waits for MNIST (6,361 of 70,000).");
           CommandTestCluster.json(exchange, 200, over.get() ? ExampleRuns.succeeded(RUN) : waiting);
-          asked.countDown();
         });
     cluster.on(
         "/logs/stream",
         exchange -> {
           // The stream sends no event while only the reason for waiting changes.
-          await(asked);
+          Awaitility.await().until(() -> cluster.out().contains("Waits for MNIST"));
           over.set(true);
           CommandTestCluster.events(exchange, BEGINNING + SUCCESS);
         });
@@ -246,14 +244,6 @@ class TrainCommandTest extends TrainCommandFixture {
     assertThat(cluster.run("train", "cnn")).isZero();
 
     assertThat(cluster.err()).containsOnlyOnce("The worker does not start.");
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      assertThat(latch.await(30, TimeUnit.SECONDS)).isTrue();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private static String queuedEvent(int id, String reason) {
