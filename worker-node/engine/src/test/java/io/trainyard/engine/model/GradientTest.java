@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
@@ -38,7 +39,8 @@ class GradientTest {
       throws Exception {
     @SuppressWarnings("unchecked")
     Map<String, Object> chosen = Json.read(layers.getBytes(StandardCharsets.UTF_8), Map.class);
-    Hyperparameters settings = new Hyperparameters(1, 16, 0.001, 3, chosen);
+    Hyperparameters settings =
+        new Hyperparameters(1, 16, 0.001, 3, chosen).with(HyperparameterCatalog.GRADIENT, "exact");
     NetworkLayout layout = NetworkLayout.of(model, ItemShape.of(rows, columns), 3, settings);
     Network fast = Network.initialise(layout, settings);
     Batch batch = RandomBatches.batch(fast, 9, 1);
