@@ -112,8 +112,7 @@ class TunedTrainingIT {
 
   @Test
   void withAnExactGradientTheSeedChoosesNoItems() throws IOException {
-    assertThat(learn("exact", 1)).isEqualTo(learn("exact", 2));
-    assertThat(learn("auto", 1)).isNotEqualTo(learn("auto", 2));
+    assertThat(learn("exact", 1)).isEqualTo(learn("exact", 2)).isNotEqualTo(learn("auto", 1));
   }
 
   /** The same batch from the same start, until its errors are small. */
