@@ -137,6 +137,13 @@ public record NetworkLayout(
             MAX_TRAINABLE_PARAMETERS));
   }
 
+  /** Whether the network tells classes apart from pixels, without an encoder. */
+  public boolean classifiesPictures() {
+    return target instanceof Classes
+        && itemShape.pictureChannels() > 0
+        && architecture.inputFormat() != InputFormat.CHANNELS_BY_STEPS;
+  }
+
   /** The item's shape inside the network. */
   public List<Integer> networkShape() {
     return architecture.inputFormat().shape(itemShape);

@@ -3,8 +3,6 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.architecture.InputFormat;
-import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
@@ -44,14 +42,8 @@ final class SimdComputation implements Computation {
     this.groups = new UpdaterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    this.samplesBackward = classifiesPictures(layout) && Computation.maySample(settings, layout);
-  }
-
-  /** In other data, one item can make the whole gradient of a weight, such as a rare word's. */
-  private static boolean classifiesPictures(NetworkLayout layout) {
-    return layout.target() instanceof Classes
-        && layout.itemShape().pictureChannels() > 0
-        && layout.architecture().inputFormat() != InputFormat.CHANNELS_BY_STEPS;
+    // In other data, one item can make the whole gradient of a weight, such as a rare word's.
+    this.samplesBackward = layout.classifiesPictures() && Computation.maySample(settings, layout);
   }
 
   /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */

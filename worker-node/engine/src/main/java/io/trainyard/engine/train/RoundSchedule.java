@@ -9,6 +9,7 @@ import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShareLimits;
+import io.trainyard.engine.train.parallel.StepMerging;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,13 +84,18 @@ final class RoundSchedule {
       Division division =
           adaptive.divide(
               new AdaptiveWorkers.Upcoming(
-                  round(Division.ALONE), tally.iteration(), left(), busyNanos),
+                  round(Division.ALONE), tally.iteration(), left(), busyNanos, mergesSteps()),
               network);
       workers.note(tally.iteration(), Math.max(count, division.weights().size()));
       return division;
     }
     int length = ShareLimits.of(job, count).roundIterations();
     return new Division(length, Collections.nCopies(count, 1));
+  }
+
+  private boolean mergesSteps() {
+    return helpers instanceof AdaptiveWorkers
+        && StepMerging.suits(job, tally.hyperparameters(), tally.iteration());
   }
 
   private long left() {
@@ -112,6 +118,7 @@ final class RoundSchedule {
         Math.toIntExact(position / perEpoch + 1),
         position % perEpoch,
         division.weights(),
-        learningRates);
+        learningRates,
+        division.weights().size() > 1 && mergesSteps());
   }
 }

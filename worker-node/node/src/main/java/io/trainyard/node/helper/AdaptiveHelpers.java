@@ -50,6 +50,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   private final WorkerContributions statistics = new WorkerContributions();
   private final Map<Integer, String> learners = new HashMap<>();
   private List<Pace> planned = List.of();
+  private int longestRound = SharePlanner.LONGEST;
   private @Nullable OwnShare own;
 
   /** The listener receives what each worker contributes, about once a second. */
@@ -107,7 +108,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   private Plan usualPlan(Stream<Pace> helpers) {
     return speed
         .planner()
-        .plan(ownPace(0), helpers.toList(), job.iterationsPerEpoch(), SharePlanner.LONGEST);
+        .plan(ownPace(0), helpers.toList(), job.iterationsPerEpoch(), longestRound);
   }
 
   private Pace ownPace(long busyNanos) {
@@ -124,25 +125,28 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
             .filter(helper -> helper.isMeasured() && helper.task().isEmpty())
             .map(MeasuredHelper::pace)
             .toList();
-    int longest = (int) Math.min(SharePlanner.LONGEST, Math.max(FIRST_LENGTH, next.learned() / 3));
+    longestRound = next.mergesSteps() ? SharePlanner.LONGEST_MERGED : SharePlanner.LONGEST;
+    int longest = (int) Math.min(longestRound, Math.max(FIRST_LENGTH, next.learned() / 3));
     Plan plan = speed.planner().plan(ownPace(next.busyNanos()), free, next.left(), longest);
     planned = plan.workers();
     for (MeasuredHelper helper : roster.all()) {
       if (!plan.uses(helper.worker()) && helper.needsTrial(nanoTime.getAsLong())) {
-        send(helper, trialBefore(next.alone()), 1, /* trial= */ true, network.liveState());
+        send(helper, trialBefore(next), 1, /* trial= */ true, network.liveState());
       }
     }
     return speed.planner().withSpareTime(plan, next.left());
   }
 
   /** Batches that are behind the owner, so that a helper which streams them need not go back. */
-  private Round trialBefore(Round next) {
+  private Round trialBefore(Upcoming upcoming) {
+    Round next = upcoming.alone();
     int iterations = ShareLimits.of(job, 2).trialIterations();
     return new Round(
         next.epoch(),
         Math.max(0, next.firstIteration() - iterations),
-        2,
-        Collections.nCopies(iterations, next.learningRates().get(0)));
+        List.of(1, 1),
+        Collections.nCopies(iterations, next.learningRates().get(0)),
+        upcoming.mergesSteps());
   }
 
   @Override

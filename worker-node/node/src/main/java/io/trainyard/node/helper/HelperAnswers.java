@@ -94,7 +94,7 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
     }
   }
 
-  /** Answering a batch takes a third of the time of learning it. */
+  /** Answering a batch takes at least a third of the time of learning it. */
   private boolean pays(Pace owner, Pace helper, int items) {
 
     double bytes = Float.BYTES * (parameterCount + (double) items * outputs);

@@ -47,16 +47,13 @@ class AdaptiveHelpersTest {
       new Hyperparameters(EPOCHS, 64, 0.01, 5, Map.of("units", List.of(16)));
   private static final SplitData TRAINING = HelperIT.items(ITEMS, 1);
 
-  private final SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
+  private ItemShape shape = ItemShape.of(12);
+  private Hyperparameters settings = SETTINGS;
+  private SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
-  private final HelperAnswers answers =
-      new HelperAnswers(
-          laptop,
-          SimulatedLaptop.KEYS,
-          job(TRAINING),
-          HelperAnswers.Wanted.of(job(TRAINING)),
-          laptop.clock::get);
+  private HelperAnswers answers;
+  private long ownSteps;
   private long ownItems;
 
   @Tag("long")
@@ -141,6 +138,37 @@ class AdaptiveHelpersTest {
     assertThat(seconds()).isEqualTo(before);
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"true, 0.005, 0.55", "true, 0.01, 1", "false, 0.005, 1"})
+  void stepsAreMergedOnlyForPicturesAtAModerateRate(boolean pictures, double rate, double steps)
+      throws IOException {
+    use(pictures ? ItemShape.of(3, 4) : shape, rate);
+
+    long iterations = train(epoch -> {}).iteration();
+
+    assertThat((double) ownSteps / iterations).isCloseTo(steps, within(0.1));
+    assertThat(SECONDS_ALONE / seconds()).isGreaterThan(1.85);
+    assertThat(log).isEmpty();
+  }
+
+  @Tag("long")
+  @Test
+  void theOwnerLearnsEachItemOfALostMergedShare() throws IOException {
+    use(ItemShape.of(3, 4), 0.005);
+    laptop.damage = parcel -> damaged(parcel, "NaN");
+
+    train(epoch -> {});
+
+    assertThat(ownItems).isEqualTo(ITEMS * EPOCHS);
+  }
+
+  private void use(ItemShape itemShape, double learningRate) {
+    shape = itemShape;
+    settings = SETTINGS.withLearningRate(learningRate);
+    laptop = new SimulatedLaptop(job(TRAINING));
+  }
+
   private static Parcel damaged(Parcel parcel, String fault) {
     switch (fault) {
       case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
@@ -159,9 +187,13 @@ class AdaptiveHelpersTest {
             new SimulatedLaptop.Timed(
                 TRAINING,
                 count -> {
+                  ownSteps++;
                   ownItems += count;
                   laptop.clock.addAndGet(count * SimulatedLaptop.ITEM_NANOS);
                 }));
+    answers =
+        new HelperAnswers(
+            laptop, SimulatedLaptop.KEYS, job, HelperAnswers.Wanted.of(job), laptop.clock::get);
     TrainingListener listener =
         new TrainingListener() {
           @Override
@@ -193,13 +225,9 @@ class AdaptiveHelpersTest {
     return laptop.clock.get() / 1e9;
   }
 
-  private static TrainingJob job(SplitData training) {
+  private TrainingJob job(SplitData training) {
     SplitData held = HelperIT.items(500, 2);
     return TrainingJob.of(
-        NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, SETTINGS),
-        SETTINGS,
-        training,
-        held,
-        held);
+        NetworkLayout.of(ModelType.MLP, shape, 3, settings), settings, training, held, held);
   }
 }

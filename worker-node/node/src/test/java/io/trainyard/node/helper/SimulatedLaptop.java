@@ -84,9 +84,9 @@ final class SimulatedLaptop implements WorkerExchange {
     }
     Parcel.receive(local, KEYS.owner(), Duration.ZERO)
         .map(damage)
-        .ifPresent(result -> result.send(local, "out"));
+        .ifPresent(result -> result.send(local, KEYS.owner()));
     long arrival = local.clock.get() + eachWay.toNanos();
-    local.pop("out", Duration.ZERO).ifPresent(packet -> arrivals.put(arrival, packet));
+    local.pop(KEYS.owner(), Duration.ZERO).ifPresent(packet -> arrivals.put(arrival, packet));
   }
 
   @Override

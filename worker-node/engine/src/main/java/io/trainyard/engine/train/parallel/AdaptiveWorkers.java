@@ -35,8 +35,9 @@ public interface AdaptiveWorkers extends HelperWorkers {
    * @param learned the iterations so far, over all epochs
    * @param left the most iterations that the round can have
    * @param busyNanos how much later than the helpers the owner will begin
+   * @param mergesSteps if the round is shared; see {@link StepMerging}
    */
-  record Upcoming(Round alone, long learned, long left, long busyNanos) {}
+  record Upcoming(Round alone, long learned, long left, long busyNanos, boolean mergesSteps) {}
 
   /** The length of a round, and its {@link Round#weights}. */
   record Division(int iterations, List<Integer> weights) {

@@ -5,16 +5,21 @@ import java.util.List;
 
 /**
  * Consecutive iterations of one epoch in which several workers learn at the same time, each its
- * share of every batch. All start from the same network; at the end of the round, their parameters
+ * share of the items. All start from the same network; at the end of the round, their parameters
  * are averaged. With one share, a round is one iteration of ordinary learning.
  *
  * @param epoch counts from 1
  * @param firstIteration within the epoch, counts from 0
  * @param weights the sizes of the shares in relation to each other; the owner has the first
  * @param learningRates one for each iteration; they do not depend on the number of shares
+ * @param mergesSteps whether a share is learned in fewer steps; see {@link StepMerging}
  */
 public record Round(
-    int epoch, long firstIteration, List<Integer> weights, List<Double> learningRates) {
+    int epoch,
+    long firstIteration,
+    List<Integer> weights,
+    List<Double> learningRates,
+    boolean mergesSteps) {
   public Round {
     weights = List.copyOf(weights);
     int shares = weights.size();
@@ -32,7 +37,12 @@ public record Round(
 
   /** A round with equal shares. */
   public Round(int epoch, long firstIteration, int shares, List<Double> learningRates) {
-    this(epoch, firstIteration, Collections.nCopies(shares, 1), learningRates);
+    this(
+        epoch,
+        firstIteration,
+        Collections.nCopies(shares, 1),
+        learningRates,
+        /* mergesSteps= */ false);
   }
 
   public int shares() {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Learns one worker's share of a round: the same items of each batch, whoever learns them. */
+/** Learns one worker's share of a round: the same items, whoever learns them. */
 public interface ShareLearner {
   /**
    * Learns a share from the network's current state, and leaves the round's last learning rate in
@@ -15,7 +15,7 @@ public interface ShareLearner {
    */
   Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
 
-  /** The median time of the last share's steps, which other processes hardly change. */
+  /** The median time of an iteration of the last share, which other processes hardly change. */
   long typicalStepNanos();
 
   /** The size of a whole batch of a round; the last one of an epoch may be smaller. */

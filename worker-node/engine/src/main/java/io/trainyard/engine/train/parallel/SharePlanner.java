@@ -21,6 +21,9 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
   /** In longer rounds, the workers' networks drift too far apart. */
   public static final int LONGEST = 200;
 
+  /** With {@link StepMerging}, a worker makes about as many steps in so many iterations. */
+  public static final int LONGEST_MERGED = 500;
+
   /** Of a round; about as much as the speed of a busy computer varies. */
   private static final double SPARE_PART = 0.2;
 

@@ -15,6 +15,7 @@ import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private @Nullable ItemStream stream;
 
   /** A ring with room for a round and the batches that follow it. */
-  private final @Nullable Score[] scores = new Score[2 * SharePlanner.LONGEST];
+  private final @Nullable Score[] scores = new Score[2 * SharePlanner.LONGEST_MERGED];
 
   private double[] stepSeconds = {0};
   private int epoch;
@@ -80,34 +81,41 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       close();
       fitColumns(network, training);
     }
+    return learnSteps(round, ShareStep.of(round, share, batchSize, training.items()), stopped);
+  }
+
+  private Optional<double[]> learnSteps(Round round, List<ShareStep> steps, BooleanSupplier stopped)
+      throws IOException {
     double[] losses = new double[round.iterations()];
-    stepSeconds = new double[losses.length];
-    for (int i = 0; i < losses.length; i++) {
+    stepSeconds = new double[steps.size()];
+    for (int i = 0; i < steps.size(); i++) {
+      ShareStep step = steps.get(i);
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
       }
-      long first = (round.firstIteration() + i) * batchSize;
-      int size = itemsOf(round, i);
-      int from = round.shareStart(size, share);
-      int to = round.shareStart(size, share + 1);
-      if (to == from) {
-        // The batch has fewer items than there are shares.
+      if (step.items() == 0) {
         network.skipIteration();
         continue;
       }
-      Optional<ItemStream> items = seek(round.epoch(), first + from, stopped);
+      Optional<ItemStream> items = seek(round.epoch(), step.firstItem(), stopped);
       if (items.isEmpty()) {
         return Optional.empty();
       }
       double before = busySeconds();
-      Batch part = loadBatch(items.get(), to - from);
-      network.setLearningRate(round.learningRates().get(i));
-      losses[i] =
-          timer.time(TrainingPhase.TRAIN, () -> network.learn(part, 1 / round.fraction(share)));
-      stepSeconds[i] = busySeconds() - before;
-      scores[Math.floorMod(round.firstIteration() + i, scores.length)] = network.trainingScore();
+      Arrays.fill(losses, step.from(), step.to(), learnStep(round, step, items.get()));
+      stepSeconds[i] = (busySeconds() - before) * steps.size() / losses.length;
     }
     return Optional.of(losses);
+  }
+
+  private double learnStep(Round round, ShareStep step, ItemStream items) throws IOException {
+    Batch part = loadBatch(items, step.items());
+    network.setLearningRate(step.learningRate());
+    double loss = timer.time(TrainingPhase.TRAIN, () -> network.learn(part, step.parts()));
+    for (int i = step.from(); i < step.to(); i++) {
+      scores[Math.floorMod(round.firstIteration() + i, scores.length)] = network.trainingScore();
+    }
+    return loss;
   }
 
   /**

@@ -16,7 +16,7 @@ class OwnerSpeedTest {
   void onlySmallSharesTellTheFixedPartOfAStep(int ownItems, long step, double fixedPart) {
     OwnerSpeed speed = new OwnerSpeed(128, ShareLimits.usual(20));
     Round round =
-        new Round(1, 0, List.of(ownItems, 128 - ownItems), Collections.nCopies(20, 0.001));
+        new Round(1, 0, List.of(ownItems, 128 - ownItems), Collections.nCopies(20, 0.001), false);
 
     for (int i = 0; i < 5; i++) {
       IntStream.range(0, 3).forEach(batch -> speed.learnedAlone(1000, 1000));

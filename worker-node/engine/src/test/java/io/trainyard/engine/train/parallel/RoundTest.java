@@ -24,7 +24,7 @@ class RoundTest {
 
   @Test
   void sharesFollowTheirWeightsAlsoInASmallLastBatch() {
-    Round round = new Round(1, 0, List.of(96, 32), List.of(0.001));
+    Round round = new Round(1, 0, List.of(96, 32), List.of(0.001), false);
 
     assertThat(round.fraction(1)).isEqualTo(0.25);
     assertThat(IntStream.of(128, 8, 1).map(items -> round.shareStart(items, 1)))
