@@ -45,8 +45,14 @@ class TrainIT {
     assertThat(finished.path("epochs").asInt())
         .isEqualTo(Hyperparameters.defaultsOf(model).epochs());
     assertThat(finished.path("attempts").asInt()).isEqualTo(1);
+    double tolerance =
+        switch (model) {
+          case MLP -> 1.35;
+          case CNN -> 1.14;
+          case LSTM -> 1.28;
+        };
     assertThat(1 - finished.path("testAccuracy").asDouble())
-        .isLessThan(1.35 * (1 - model.mnistAccuracy()));
+        .isLessThan(tolerance * (1 - model.mnistAccuracy()));
     assertThat(finished.path("imagesPerSecond").asDouble()).isPositive();
     JsonNode confusion =
         cluster.awaitSuccess(finished.path("runId").asText()).at("/result/confusion");

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 public enum ModelType {
   MLP(0.979, 535_818, new Hyperparameters(3, 128, 0.001, 42), Map.of("units", List.of(512, 256))),
   CNN(
-      0.989,
+      0.987,
       225_034,
       new Hyperparameters(2, 128, 0.001, 42),
       Map.of("filters", List.of(32, 64), "units", List.of(128))),
-  LSTM(0.979, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
+  LSTM(0.978, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
 
   /** In a request, this word in place of a model type lets the master choose one. */
   public static final String AUTO = "auto";
