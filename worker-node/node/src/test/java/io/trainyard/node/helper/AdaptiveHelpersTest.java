@@ -158,9 +158,10 @@ class AdaptiveHelpersTest {
     use(ItemShape.of(3, 4), 0.005);
     laptop.damage = parcel -> damaged(parcel, "NaN");
 
-    train(epoch -> {});
+    long iterations = train(epoch -> {}).iteration();
 
     assertThat(ownItems).isEqualTo(ITEMS * EPOCHS);
+    assertThat((double) ownSteps / iterations).as("no half batches").isLessThan(1.05);
   }
 
   private void use(ItemShape itemShape, double learningRate) {

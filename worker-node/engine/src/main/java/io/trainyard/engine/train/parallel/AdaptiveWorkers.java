@@ -35,7 +35,7 @@ public interface AdaptiveWorkers extends HelperWorkers {
    * @param learned the iterations so far, over all epochs
    * @param left the most iterations that the round can have
    * @param busyNanos how much later than the helpers the owner will begin
-   * @param mergesSteps if the round is shared; see {@link StepMerging}
+   * @param mergesSteps whether a shared round would; see {@link StepMerging}
    */
   record Upcoming(Round alone, long learned, long left, long busyNanos, boolean mergesSteps) {}
 

@@ -56,7 +56,7 @@ public final class LocalSgdLearner implements AutoCloseable {
    * Learns a round and leaves its result in the network.
    *
    * @param following single batches, which the owner may learn while it waits for helpers
-   * @param stopped called before each iteration except the first
+   * @param stopped called before each step except the first
    * @return the learned batches; empty if stopped, and then the network is as before the round
    */
   public Optional<List<LearnedBatch>> learn(

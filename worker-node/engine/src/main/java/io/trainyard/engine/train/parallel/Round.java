@@ -49,7 +49,7 @@ public record Round(
     return weights.size();
   }
 
-  /** The part of each batch that a share has, above 0 and up to 1. */
+  /** The part of the items that a share has, above 0 and up to 1. */
   public double fraction(int share) {
     return (double) weights.get(share) / weightBefore(shares());
   }
@@ -59,10 +59,9 @@ public record Round(
   }
 
   /**
-   * The first item of a share within a batch. The share ends where the next one starts, and may be
-   * empty.
+   * The first item of a share. The share ends where the next one starts, and may be empty.
    *
-   * @param items of the batch
+   * @param items of a batch, or with merged steps of the round
    */
   int shareStart(int items, int share) {
     // Rounded up, so that the first share, whose moments the optimizer keeps, is never empty.

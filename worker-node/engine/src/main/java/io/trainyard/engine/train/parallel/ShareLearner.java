@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 /** Learns one worker's share of a round: the same items, whoever learns them. */
 public interface ShareLearner {
   /**
-   * Learns a share from the network's current state, and leaves the round's last learning rate in
+   * Learns a share from the network's current state, and leaves its last step's learning rate in
    * it.
    *
-   * @param stopped called before each iteration except the first, and while items are skipped
+   * @param stopped called before each step except the first, and while items are skipped
    * @return the loss of each iteration; empty if the learning was stopped within the round
    */
   Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) throws IOException;

@@ -21,7 +21,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
   /** In longer rounds, the workers' networks drift too far apart. */
   public static final int LONGEST = 200;
 
-  /** With {@link StepMerging}, a worker makes about as many steps in so many iterations. */
+  /** With {@link StepMerging}, iterations are so quick that a slow link needs more of them. */
   public static final int LONGEST_MERGED = 500;
 
   /** Of a round; about as much as the speed of a busy computer varies. */

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 
 /**
@@ -14,6 +15,9 @@ import io.trainyard.engine.train.TrainingJob;
 public final class StepMerging {
   private static final double HIGHEST_RATE = 0.005;
   private static final int LARGEST_BATCH = 128;
+
+  /** Adam moves each weight by about the rate, so the sum of a unit moves more with more inputs. */
+  private static final double HIGHEST_RATE_TIMES_INPUTS = 4;
 
   /** Adam's first steps make a spike in the loss, which would look like an explosion if doubled. */
   private static final int FIRST_ITERATION = 50;
@@ -27,11 +31,15 @@ public final class StepMerging {
    * @param learned the iterations so far, over all epochs
    */
   public static boolean suits(TrainingJob job, Hyperparameters settings, long learned) {
-    return job.layout().model() == ModelType.MLP
-        && job.layout().classifiesPictures()
-        && !(job.training() instanceof StreamedSplitData)
+    return !(job.training() instanceof StreamedSplitData) && suits(job.layout(), settings, learned);
+  }
+
+  static boolean suits(NetworkLayout layout, Hyperparameters settings, long learned) {
+    return layout.model() == ModelType.MLP
+        && layout.classifiesPictures()
         && learned >= FIRST_ITERATION
         && settings.learningRate() <= HIGHEST_RATE
+        && settings.learningRate() * layout.itemShape().size() <= HIGHEST_RATE_TIMES_INPUTS
         && settings.batchSize() <= LARGEST_BATCH
         && !settings.get(HyperparameterCatalog.OPTIMIZER, ModelType.MLP).equals("sgd");
   }

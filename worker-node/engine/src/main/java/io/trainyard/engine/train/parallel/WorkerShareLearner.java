@@ -45,8 +45,8 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private long position;
 
   /**
-   * @param hyperparameters of the run: the size of a whole batch, of which each share is a part,
-   *     the seed, which determines the order of the items in each epoch, and the augmentation
+   * @param hyperparameters of the run: the size of a whole batch, the seed, which determines the
+   *     order of the items in each epoch, and the augmentation
    */
   public WorkerShareLearner(
       Network network, SplitData training, Hyperparameters hyperparameters, PhaseTimer timer) {

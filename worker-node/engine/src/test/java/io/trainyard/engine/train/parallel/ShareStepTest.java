@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,15 @@ class ShareStepTest {
           .as("%s", round)
           .isEqualTo(LongStream.range(round.firstIteration() * BATCH, end).boxed().toList());
     }
+  }
+
+  @Test
+  void mergedStepsFollowTheSchedule() {
+    Round round = new Round(1, 0, List.of(1, 1), List.of(4.0, 3.0, 2.0, 1.0), true);
+
+    assertThat(ShareStep.of(round, 1, BATCH, 10_000))
+        .extracting(ShareStep::learningRate)
+        .containsExactly(8.0, 4.0);
   }
 
   private static void assertStandForEachIteration(List<ShareStep> steps, int iterations) {
