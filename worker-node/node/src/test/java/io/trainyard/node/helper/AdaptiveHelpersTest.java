@@ -52,7 +52,7 @@ class AdaptiveHelpersTest {
   private SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
-  private HelperAnswers answers;
+  private HelperAnswers answers = answersOfLaptop();
   private long ownSteps;
   private long ownItems;
 
@@ -168,6 +168,13 @@ class AdaptiveHelpersTest {
     shape = itemShape;
     settings = SETTINGS.withLearningRate(learningRate);
     laptop = new SimulatedLaptop(job(TRAINING));
+    answers = answersOfLaptop();
+  }
+
+  private HelperAnswers answersOfLaptop() {
+    TrainingJob job = job(TRAINING);
+    return new HelperAnswers(
+        laptop, SimulatedLaptop.KEYS, job, HelperAnswers.Wanted.of(job), laptop.clock::get);
   }
 
   private static Parcel damaged(Parcel parcel, String fault) {
@@ -192,9 +199,6 @@ class AdaptiveHelpersTest {
                   ownItems += count;
                   laptop.clock.addAndGet(count * SimulatedLaptop.ITEM_NANOS);
                 }));
-    answers =
-        new HelperAnswers(
-            laptop, SimulatedLaptop.KEYS, job, HelperAnswers.Wanted.of(job), laptop.clock::get);
     TrainingListener listener =
         new TrainingListener() {
           @Override
