@@ -35,7 +35,12 @@ enum ModelToRecord {
   RECEIPTS(
       "mlp --label sales --horizon 7 --every day --holidays DE --encoder none --units 8 --epochs 5"),
   VECTORS("mlp --label tags --predict tags --folds 2 --units 8 --epochs 30"),
-  RARE("mlp --label fraud --folds 2 --units 8 --epochs 30");
+  RARE("mlp --label fraud --folds 2 --units 8 --epochs 30"),
+  CLAIMS("--label cost --predict number --answer expected --folds 2 --units 8 --epochs 10"),
+  EXACT("mlp --encoder none --gradient exact --units 8 --epochs 10"),
+  FAIRS(
+      "mlp --label sales --horizon 7 --holidays DE,2024-02-10=Fair,2024-05-04=Fair"
+          + " --keep-far-times --encoder none --units 8 --epochs 5");
 
   private static final List<String> TOWNS = List.of("Köln", "Lyon", "Porto", "");
   private static final List<String> THINGS = List.of("film", "café", "hotel", "book", "trip");
@@ -56,14 +61,14 @@ enum ModelToRecord {
   /** Writes into an empty folder, and returns the path for {@code trainyard train}. */
   Path writeData(Path folder, Random random) throws IOException {
     return switch (this) {
-      case PICTURES -> writePictures(folder, random);
+      case PICTURES, EXACT -> writePictures(folder, random);
       case SOUNDS -> writeClips(folder, random);
       default -> Files.writeString(folder.resolve("data.csv"), table(120, random));
     };
   }
 
   String contentType() {
-    return this == PICTURES || this == SOUNDS ? "application/json" : "text/csv";
+    return List.of(PICTURES, EXACT, SOUNDS).contains(this) ? "application/json" : "text/csv";
   }
 
   /** The body of a request for predictions. */
@@ -74,11 +79,12 @@ enum ModelToRecord {
       case TAGS -> table(8, random) + "9000,1,big\n";
       case VECTORS -> table(8, random) + "9000,1,[1 0 0]\n";
       case RARE -> table(2, random) + "9000,1,no\n";
-      case FORECAST, RECEIPTS -> table(130, random);
+      case CLAIMS -> table(2, random) + "9000,1,0\n";
+      case FORECAST, RECEIPTS, FAIRS -> table(130, random);
       case SOUNDS -> Json.text(Map.of("items", List.of(clip(0.3, random), clip(2.9, random))));
       case TEXTS -> table(8, random) + "Zwölf Boxkämpfer jagen Viktor quer über den Deich,happy\n";
       case RECORDINGS -> table(4, random) + lines(32, t -> "99," + t + ",500,-" + t + "00,slow");
-      case PICTURES -> {
+      case PICTURES, EXACT -> {
         List<byte[]> pictures =
             List.of(picture(0, 12, random), picture(1, 30, random), picture(2, 12, random));
         yield Json.text(Map.of("pictures", pictures));
@@ -91,14 +97,15 @@ enum ModelToRecord {
       case CLASSES ->
           "customer,town,since,visits,member,plan\n" + lines(items, i -> customer(i, random));
       case TAGS -> "size,age,tags\n" + lines(items, i -> tagged(random));
-      case FORECAST -> "date,store,sales\n" + lines(2 * items, i -> day(i, random));
+      case FORECAST, FAIRS -> "date,store,sales\n" + lines(2 * items, i -> day(i, random));
       case RECEIPTS -> "time,store,sales\n" + lines(6 * items, i -> receipt(i, random));
       case VECTORS -> "size,age,tags\n" + lines(items, i -> vector(random));
       case RARE -> "amount,age,fraud\n" + lines(4 * items, i -> payment(random));
+      case CLAIMS -> "power,age,cost\n" + lines(4 * items, i -> claim(random));
       case NUMBER, TREES -> "town,area,price\n" + lines(items, i -> house(random));
       case TEXTS -> "review,mood\n" + lines(items, i -> review(i, random));
       case RECORDINGS -> "id,time,x,y,label\n" + lines(items / 2 * 32, i -> step(i, random));
-      case PICTURES, SOUNDS -> throw new IllegalStateException(this + " are no table");
+      case PICTURES, EXACT, SOUNDS -> throw new IllegalStateException(this + " are no table");
     };
   }
 
@@ -155,6 +162,14 @@ enum ModelToRecord {
     int amount = random.nextInt(1000);
     boolean fraud = amount > 700 && random.nextInt(3) == 0;
     return amount + "," + random.nextInt(100) + "," + (fraud ? "yes" : "no");
+  }
+
+  /** Most policies cost nothing, and a few cost much. */
+  private static String claim(Random random) {
+    int power = 40 + random.nextInt(200);
+    boolean damaged = random.nextInt(500) < power;
+    long cost = damaged ? Math.round(10 * power * Math.exp(random.nextGaussian())) : 0;
+    return power + "," + (18 + random.nextInt(60)) + "," + cost;
   }
 
   private static Path writeClips(Path folder, Random random) throws IOException {

@@ -275,6 +275,19 @@ class ReleasedClientIT {
     assertThat(more.at("/forecast/predictions/0/number/value").asDouble()).isBetween(2200., 3000.);
   }
 
+  @Test
+  void readsWhatCameWithVersion050() {
+    assumeTrue(release.history().contains(Release.V0_5_0), "This client is older.");
+    String pictures = seenRun(PICTURE_RUN).at("/view/runId").asText();
+
+    JsonNode more = client.run(cluster, "ReadMonitoring", pictures);
+
+    assertThat(more.at("/computers/computers/0/name").asText()).isNotBlank();
+    assertThat(more.at("/events/events").isArray()).isTrue();
+    assertThat(more.at("/timeline/lanes").isArray()).isTrue();
+    assertThat(more.at("/storage/modelBytes").asLong()).isPositive();
+  }
+
   private static void assertAssessed(JsonNode assessments) {
     for (String run : RUN_IDS.values()) {
       JsonNode result = seen.path("runs").path(run).at("/view/result");
