@@ -46,7 +46,7 @@ public record LocalComputer(TrainyardHome home, Map<String, String> environment)
     return (topology().isCluster() ? StartIntent.HOME : StartIntent.CLUSTER).options(home, ports());
   }
 
-  public Inviter.Offer invite() throws IOException {
+  public Invitation invite() throws IOException {
     return new Inviter(home).invite();
   }
 

@@ -8,7 +8,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.launch.ThreadLimit;
-import io.trainyard.localcluster.sharing.Inviter;
+import io.trainyard.localcluster.sharing.Invitation;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 
@@ -19,7 +19,7 @@ import javafx.scene.Node;
  * @param invited receives a new invitation
  */
 record ComputerActions(
-    PageContext context, LocalClusterControl control, Node over, Consumer<Inviter.Offer> invited) {
+    PageContext context, LocalClusterControl control, Node over, Consumer<Invitation> invited) {
   /** Shares nothing before the user has read what a guest can do. */
   void add() {
     String title = texts().get("computers.add.title");

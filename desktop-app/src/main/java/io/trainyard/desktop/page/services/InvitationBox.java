@@ -5,7 +5,7 @@ import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.sharing.Inviter;
+import io.trainyard.localcluster.sharing.Invitation;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -39,20 +39,15 @@ final class InvitationBox extends VBox {
     hide();
   }
 
-  void show(Inviter.Offer offer) {
-    text.setText(offer.invitation().text());
+  void show(Invitation invitation) {
+    text.setText(invitation.text());
     ClipboardText.copy(text.getText());
-    String others =
-        offer.otherAddresses().isEmpty()
-            ? ""
-            : " "
-                + texts.get(
-                    "computers.invitation.addresses", String.join(", ", offer.otherAddresses()));
-    network.setText(
-        texts.get(
-                "computers.invitation.network",
-                Integer.toString(offer.invitation().gateway().port()))
-            + others);
+    String port = Integer.toString(invitation.gateway().port());
+    String several =
+        invitation.gateway().hosts().size() > 1
+            ? " " + texts.get("computers.invitation.addresses")
+            : "";
+    network.setText(texts.get("computers.invitation.network", port) + several);
     Nodes.setShown(this, true);
   }
 

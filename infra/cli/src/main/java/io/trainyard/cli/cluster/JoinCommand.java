@@ -12,7 +12,6 @@ import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.sharing.ComputerName;
 import io.trainyard.localcluster.sharing.GatewayAddress;
-import io.trainyard.localcluster.sharing.GatewayClient;
 import io.trainyard.localcluster.sharing.Guest;
 import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.JoinToken;
@@ -103,16 +102,13 @@ public final class JoinCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     LocalClusterFolder folder = joined.folder();
     JoinedCluster now = JoinedCluster.read(folder.joinedClusterFile());
-    if (!token.isEmpty() || now.address().equals(gateway.text())) {
+    if (!token.isEmpty() || now.addresses().equals(gateway)) {
       throw new LocalClusterException(
           "This computer has already joined the cluster at "
               + now.address()
               + "; `trainyard up` starts its workers, and `trainyard leave` leaves it.");
     }
-    var unused =
-        gateway.call(
-            now.fingerprint(), (GatewayClient client) -> client.ping(now.membership().secret()));
-    now.at(gateway.host(), gateway.port()).write(folder.joinedClusterFile());
+    now.at(gateway).write(folder.joinedClusterFile());
   }
 
   private Integer start(Topology topology, RequestedPorts ports, @Nullable ThreadLimit limit)

@@ -15,6 +15,7 @@ import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.Inviter;
 import java.nio.file.Files;
 import java.util.List;
@@ -102,12 +103,12 @@ public final class UpCommand extends ProcessCommand {
     return 0;
   }
 
-  private void print(Inviter.Offer offer) {
+  private void print(Invitation invitation) {
     console.print("To add the workers of another computer, type there within 24 hours:");
-    console.print("  " + offer.invitation().text());
-    if (!offer.otherAddresses().isEmpty()) {
+    console.print("  " + invitation.text());
+    if (invitation.gateway().hosts().size() > 1) {
       console.print(
-          "Other addresses of this computer: " + String.join(", ", offer.otherAddresses()) + ".");
+          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one of them.");
     }
   }
 

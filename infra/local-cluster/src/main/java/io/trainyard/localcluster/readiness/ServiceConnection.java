@@ -57,8 +57,7 @@ final class ServiceConnection {
 
   private boolean connect(Socket socket) throws IOException {
     socket.setSoTimeout(LIMIT_MILLIS);
-    socket.connect(address, LIMIT_MILLIS);
-    return PortOwners.ofThisComputer().isOwnPeer(socket);
+    return PortOwners.ofThisComputer().connectToOwn(socket, address, LIMIT_MILLIS);
   }
 
   private static boolean run(Exchange exchange, Socket socket) throws IOException {

@@ -3,59 +3,81 @@ package io.trainyard.localcluster.sharing;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The open connections of each joined computer. A computer whose network failed cannot close them,
- * so they are closed when it stops sending pings. Thread-safe.
+ * so they are closed when it falls silent, or comes back with a new {@link TunnelLink}.
+ * Thread-safe.
  */
 final class ComputerConnections {
   static final Duration SILENCE = Duration.ofSeconds(15);
 
-  private final Map<String, Set<Socket>> open = new HashMap<>();
-  private final Map<String, Long> lastPing = new HashMap<>();
+  /** For each computer, its connections with the ids of their links. */
+  private final Map<String, Map<Socket, String>> open = new HashMap<>();
+
+  private final Map<String, Long> lastHeard = new HashMap<>();
   private final LongSupplier nanos;
 
   ComputerConnections(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
-  synchronized void pinged(String computer) {
-    lastPing.put(computer, nanos.getAsLong());
+  /** Data counts like a ping, which can be late on a busy computer or a full link. */
+  synchronized void heard(String computer) {
+    lastHeard.put(computer, nanos.getAsLong());
   }
 
-  synchronized void opened(String computer, Socket socket) {
-    lastPing.putIfAbsent(computer, nanos.getAsLong());
-    open.computeIfAbsent(computer, name -> new HashSet<>()).add(socket);
+  /**
+   * Closes the connections of the computer's other links.
+   *
+   * @param link empty if the ping is not from a tunnel, or from one of a release up to 0.5.0
+   */
+  void pinged(String computer, String link) {
+    heard(computer);
+    if (!link.isEmpty()) {
+      close(computer, other -> !other.equals(link));
+    }
+  }
+
+  synchronized void opened(String computer, String link, Socket socket) {
+    heard(computer);
+    open.computeIfAbsent(computer, name -> new HashMap<>()).put(socket, link);
   }
 
   synchronized void closed(String computer, Socket socket) {
-    open.getOrDefault(computer, new HashSet<>()).remove(socket);
+    open.getOrDefault(computer, new HashMap<>()).remove(socket);
   }
 
   void closeAll(String computer) {
+    close(computer, link -> true);
+  }
+
+  private void close(String computer, Predicate<String> ofLink) {
     List<Socket> sockets;
     synchronized (this) {
-      Set<Socket> of = open.remove(computer);
-      sockets = of == null ? List.of() : List.copyOf(of);
-      lastPing.remove(computer);
+      sockets =
+          open.getOrDefault(computer, Map.of()).entrySet().stream()
+              .filter(connection -> ofLink.test(connection.getValue()))
+              .map(Map.Entry::getKey)
+              .toList();
     }
     sockets.forEach(Relay::abort);
   }
 
-  /** Closes the connections of computers that have not sent a ping for a while. */
+  /** Closes the connections of computers that have sent nothing for a while. */
   void closeSilent() {
     List<String> silent;
     synchronized (this) {
       silent =
-          lastPing.entrySet().stream()
-              .filter(ping -> nanos.getAsLong() - ping.getValue() > SILENCE.toNanos())
+          lastHeard.entrySet().stream()
+              .filter(heard -> nanos.getAsLong() - heard.getValue() > SILENCE.toNanos())
               .map(Map.Entry::getKey)
               .toList();
+      silent.forEach(lastHeard::remove);
     }
     silent.forEach(this::closeAll);
   }

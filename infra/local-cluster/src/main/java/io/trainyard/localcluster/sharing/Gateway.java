@@ -40,6 +40,7 @@ final class Gateway implements AutoCloseable {
   private final ExecutorService threads;
   private final ScheduledExecutorService timer;
   private final Semaphore strangers = new Semaphore(MAX_STRANGERS);
+  private final PortOwners owners = PortOwners.ofThisComputer();
 
   /**
    * @param server with the certificate of the cluster
@@ -119,7 +120,7 @@ final class Gateway implements AutoCloseable {
   }
 
   /** A connection of a computer to a service. */
-  private record Forwarding(String computer, Socket service) {}
+  private record Forwarding(String computer, String link, Socket service) {}
 
   /** Sends the answer. Returns the connection to forward to, if there is one. */
   private @Nullable Forwarding answer(Socket socket, GatewayRequest request) throws IOException {
@@ -160,7 +161,7 @@ final class Gateway implements AutoCloseable {
       case JOIN -> GatewayAnswer.joined(join(request, socket));
       case PING -> {
         if (!isOwner(request)) {
-          connections.pinged(computer(request));
+          connections.pinged(computer(request), request.linkOrUnstated());
         }
         yield GatewayAnswer.reachable(config.services());
       }
@@ -212,22 +213,22 @@ final class Gateway implements AutoCloseable {
     Socket service = new Socket();
     try {
       service.setTcpNoDelay(true);
-      service.connect(HostPort.parse(address), CONNECT_MILLIS);
-      if (!PortOwners.ofThisComputer().isOwnPeer(service)) {
+      if (!owners.connectToOwn(service, HostPort.parse(address), CONNECT_MILLIS)) {
         throw new IOException("the port belongs to another user");
       }
     } catch (IOException e) {
       service.close();
       throw new GatewayRefusal(request.name() + " does not answer.");
     }
-    return new Forwarding(computer, service);
+    return new Forwarding(computer, request.linkOrUnstated(), service);
   }
 
   private void forward(Socket socket, Forwarding forwarding) {
-    connections.opened(forwarding.computer(), socket);
+    connections.opened(forwarding.computer(), forwarding.link(), socket);
     try {
       socket.setSoTimeout(0);
-      Relay.run(socket, forwarding.service(), threads);
+      Relay.run(
+          socket, forwarding.service(), threads, () -> connections.heard(forwarding.computer()));
     } catch (IOException | RejectedExecutionException e) {
       LOG.atDebug().setCause(e).log("a connection could not be forwarded");
       Relay.close(socket);

@@ -9,18 +9,36 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** The address of a shared cluster, as users type it. */
-public record GatewayAddress(String host, int port) {
+/**
+ * The address of a shared cluster, as users type it: {@code 192.168.1.20:7443}, or {@code
+ * 192.168.1.20+10.8.0.2:7443} for a computer in two networks. No shell treats that sign specially.
+ *
+ * @param hosts all addresses of the sharing computer, the best one first
+ */
+public record GatewayAddress(List<String> hosts, int port) {
+  /** They are all tried at once. */
+  static final int MAX_HOSTS = 32;
+
+  private static final String HOST = "(?:[\\w.-]+|\\[[0-9a-fA-F:.]+])";
   private static final Pattern TEXT =
-      Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(\\d{1,5}))?");
+      Pattern.compile("(%s(?:\\+%s){0,%d})(?::(\\d{1,5}))?".formatted(HOST, HOST, MAX_HOSTS - 1));
 
   private static final int HIGHEST_PORT = 65_535;
   private static final int DEFAULT_PORT =
       PortAllocator.defaultPort(new Service(ServiceKind.GATEWAY, 1));
+
+  public GatewayAddress {
+    hosts = List.copyOf(hosts);
+  }
+
+  public GatewayAddress(String host, int port) {
+    this(List.of(host), port);
+  }
 
   public static GatewayAddress parse(String text) {
     Matcher matcher = TEXT.matcher(text.strip());
@@ -31,11 +49,12 @@ public record GatewayAddress(String host, int port) {
     }
     String port = matcher.group(2);
     return new GatewayAddress(
-        matcher.group(1), port == null ? DEFAULT_PORT : Integer.parseInt(port));
+        List.of(matcher.group(1).split("\\+", -1)),
+        port == null ? DEFAULT_PORT : Integer.parseInt(port));
   }
 
   public String text() {
-    return host + ":" + port;
+    return String.join("+", hosts) + ":" + port;
   }
 
   /** A request to the gateway. */
@@ -45,16 +64,16 @@ public record GatewayAddress(String host, int port) {
   }
 
   /**
-   * Sends a request.
+   * Sends a request to the address that answers.
    *
    * @throws LocalClusterException with the likely reason if the gateway cannot be reached
    */
   public <T> T call(String fingerprint, Request<T> request) {
     try {
-      return request.send(new GatewayClient(host, port, fingerprint));
+      return request.send(AddressSearch.find(this, PinnedCertificate.socketsFor(fingerprint)));
     } catch (UnknownHostException e) {
       throw new LocalClusterException(
-          "There is no computer named " + host + " in this network.", e);
+          "There is no computer named " + hosts.get(0) + " in this network.", e);
     } catch (SSLException e) {
       throw new JoinException(
           JoinException.Obstacle.OTHER_COMPUTER,

@@ -4,6 +4,7 @@ import io.trainyard.localcluster.sharing.GatewayRequest.Action;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
@@ -14,7 +15,10 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to the gateway of a cluster, each on a connection of its own. Thread-safe. */
+/**
+ * Sends requests to the gateway of a cluster, each on a connection of its own. Later connections
+ * resume the TLS session of an earlier one, which saves the signatures. Thread-safe.
+ */
 public final class GatewayClient {
   private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -26,9 +30,22 @@ public final class GatewayClient {
    * @param fingerprint of the certificate that the gateway must have
    */
   public GatewayClient(String host, int port, String fingerprint) {
+    this(host, port, PinnedCertificate.socketsFor(fingerprint));
+  }
+
+  GatewayClient(String host, int port, SSLSocketFactory sockets) {
     this.host = host;
     this.port = port;
-    this.sockets = PinnedCertificate.socketsFor(fingerprint);
+    this.sockets = sockets;
+  }
+
+  String host() {
+    return host;
+  }
+
+  /** Returns this client if the gateway with the right certificate answers. Sends no secret. */
+  GatewayClient probe() throws IOException {
+    return exchange(socket -> this);
   }
 
   /** Returns the secret of a token for one more computer. */
@@ -55,13 +72,23 @@ public final class GatewayClient {
     return services == null ? Map.of() : services;
   }
 
+  /** Keeps a link alive. Returns the address of this computer from which it has got through. */
+  InetAddress ping(String secret, String link) throws IOException {
+    byte[] request = MessageLine.of(new GatewayRequest(Action.PING, secret, null, link));
+    return exchange(
+        socket -> {
+          var unused = send(socket, request);
+          return socket.getLocalAddress();
+        });
+  }
+
   public void leave(String secret) throws IOException {
     var unused = send(Action.LEAVE, secret, null);
   }
 
   /** Opens a connection to a service of the cluster. */
-  Socket connect(String secret, String service) throws IOException {
-    byte[] request = MessageLine.of(new GatewayRequest(Action.CONNECT, secret, service));
+  Socket connect(String secret, String service, String link) throws IOException {
+    byte[] request = MessageLine.of(new GatewayRequest(Action.CONNECT, secret, service, link));
     Socket socket = open();
     try {
       var unused = send(socket, request);
@@ -76,15 +103,25 @@ public final class GatewayClient {
   private GatewayAnswer send(Action action, String secret, @Nullable String name)
       throws IOException {
     // Before the gateway's time limit starts, because the first one loads many classes.
-    byte[] request = MessageLine.of(new GatewayRequest(action, secret, name));
+    byte[] request = MessageLine.of(new GatewayRequest(action, secret, name, null));
+    return exchange(socket -> send(socket, request));
+  }
+
+  /** What happens on a connection before it is closed. */
+  @FunctionalInterface
+  private interface Exchange<T> {
+    T on(Socket socket) throws IOException;
+  }
+
+  private <T> T exchange(Exchange<T> exchange) throws IOException {
     try {
-      return send(request);
+      return once(exchange);
     } catch (ConnectException | NoRouteToHostException e) {
       throw e;
     } catch (SocketException | SSLException | EOFException e) {
-      // So does the first handshake, which a busy computer may not finish within that limit.
+      // A busy computer may not finish its first handshake within the gateway's time limit.
       try {
-        return send(request);
+        return once(exchange);
       } catch (GatewayRefusal refusal) {
         // The first request may have used the token up.
         e.addSuppressed(refusal);
@@ -93,9 +130,9 @@ public final class GatewayClient {
     }
   }
 
-  private GatewayAnswer send(byte[] request) throws IOException {
+  private <T> T once(Exchange<T> exchange) throws IOException {
     try (Socket socket = open()) {
-      return send(socket, request);
+      return exchange.on(socket);
     }
   }
 

@@ -11,13 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param version always {@link #RELEASED_VERSION}
  * @param name of the computer for {@link Action#JOIN}, of the service for {@link Action#CONNECT}
  * @param protocol of the program that asks; null from releases up to 0.3.0
+ * @param link the id of the {@link TunnelLink} that asks; null from other programs, and from
+ *     releases up to 0.5.0
  */
 record GatewayRequest(
     Action action,
     String secret,
     String version,
     @Nullable String name,
-    @Nullable ProgramProtocol protocol) {
+    @Nullable ProgramProtocol protocol,
+    @Nullable String link) {
   /** The gateways of all releases up to 0.3.0 refuse a request with any other text. */
   static final String RELEASED_VERSION = "0.1.0-SNAPSHOT";
 
@@ -40,8 +43,12 @@ record GatewayRequest(
     Objects.requireNonNull(version, "version");
   }
 
-  GatewayRequest(Action action, String secret, @Nullable String name) {
-    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN);
+  GatewayRequest(Action action, String secret, @Nullable String name, @Nullable String link) {
+    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN, link);
+  }
+
+  String linkOrUnstated() {
+    return link == null ? "" : link;
   }
 
   ProgramProtocol protocolOrUnstated() {

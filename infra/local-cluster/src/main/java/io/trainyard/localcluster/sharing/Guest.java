@@ -29,22 +29,26 @@ public record Guest(TrainyardHome own) {
     JoinedHome joined = new JoinedHome(own);
     refuseIfInUse();
     joined.checkSpace();
-    Membership membership = ask(invitation, name);
+    JoinedCluster cluster = ask(invitation, name);
     new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
-    GatewayAddress gateway = invitation.gateway();
-    joined.create(
-        new JoinedCluster(
-            gateway.host(), gateway.port(), invitation.token().fingerprint(), membership));
-    return membership.computer();
+    joined.create(cluster);
+    return cluster.membership().computer();
   }
 
   /** The gateways of all versions refuse only in sentences, which begin alike. */
-  private static Membership ask(Invitation invitation, String name) {
+  private static JoinedCluster ask(Invitation invitation, String name) {
     JoinToken token = invitation.token();
+    GatewayAddress gateway = invitation.gateway();
     try {
-      return invitation
-          .gateway()
-          .call(token.fingerprint(), client -> client.join(token.secret(), name));
+      return gateway.call(
+          token.fingerprint(),
+          client ->
+              new JoinedCluster(
+                  client.host(),
+                  gateway.port(),
+                  token.fingerprint(),
+                  client.join(token.secret(), name),
+                  gateway.hosts()));
     } catch (GatewayRefusal e) {
       String sentence = String.valueOf(e.getMessage());
       if (sentence.startsWith(ClusterMembers.WRONG_TOKEN)) {

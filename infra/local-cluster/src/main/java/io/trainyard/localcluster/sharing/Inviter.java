@@ -18,13 +18,7 @@ import java.util.Optional;
 public record Inviter(TrainyardHome home) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
-  /**
-   * An invitation, and the addresses that can stand in it if the other computer is in another
-   * network.
-   */
-  public record Offer(Invitation invitation, List<String> otherAddresses) {}
-
-  public Offer invite() throws IOException {
+  public Invitation invite() throws IOException {
     LocalClusterFolder folder =
         new LocalClusterFolder(
             home.localClusterFolder(ClusterFile.read(home.clusterFile()).topology()));
@@ -37,10 +31,7 @@ public record Inviter(TrainyardHome home) {
     if (addresses.isEmpty()) {
       throw new LocalClusterException("This computer is in no network, so no other one can join.");
     }
-    return new Offer(
-        new Invitation(
-            new GatewayAddress(addresses.get(0), port), new JoinToken(secret, fingerprint)),
-        addresses.subList(1, addresses.size()));
+    return new Invitation(new GatewayAddress(addresses, port), new JoinToken(secret, fingerprint));
   }
 
   /** Returns the port of the gateway when it is ready. */

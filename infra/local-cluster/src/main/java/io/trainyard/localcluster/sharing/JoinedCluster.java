@@ -5,22 +5,37 @@ import io.trainyard.localcluster.home.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The cluster that this computer has joined, in a file.
  *
- * @param host of the sharing computer
+ * @param host of the sharing computer, at which it answered first; releases up to 0.5.0 use no
+ *     other
  * @param port of its gateway
  * @param fingerprint of the certificate that the gateway must have
+ * @param hosts all its addresses, the best one first; null in the files of those releases
  */
-public record JoinedCluster(String host, int port, String fingerprint, Membership membership) {
+public record JoinedCluster(
+    String host,
+    int port,
+    String fingerprint,
+    Membership membership,
+    @Nullable List<String> hosts) {
   private static final Logger LOG = LoggerFactory.getLogger(JoinedCluster.class);
 
-  /** The same cluster after the sharing computer has got another address. */
-  public JoinedCluster at(String newHost, int newPort) {
-    return new JoinedCluster(newHost, newPort, fingerprint, membership);
+  /** The same cluster after the sharing computer has got other addresses. Asks it first. */
+  public JoinedCluster at(GatewayAddress moved) {
+    return moved.call(
+        fingerprint,
+        client -> {
+          var unused = client.ping(membership.secret());
+          return new JoinedCluster(
+              client.host(), moved.port(), fingerprint, membership, moved.hosts());
+        });
   }
 
   /**
@@ -30,15 +45,23 @@ public record JoinedCluster(String host, int port, String fingerprint, Membershi
   public JoinedCluster refreshed() {
     try {
       return new JoinedCluster(
-          host, port, fingerprint, membership.withServices(gateway().ping(membership.secret())));
+          host,
+          port,
+          fingerprint,
+          membership.withServices(gateway().ping(membership.secret())),
+          hosts);
     } catch (IOException | GatewayRefusal e) {
       LOG.atWarn().log("{} does not tell its addresses: {}", address(), e.getMessage());
       return this;
     }
   }
 
-  public GatewayClient gateway() {
-    return new GatewayClient(host, port, fingerprint);
+  GatewayClient gateway() throws IOException {
+    return AddressSearch.find(addresses(), PinnedCertificate.socketsFor(fingerprint));
+  }
+
+  public GatewayAddress addresses() {
+    return new GatewayAddress(hosts == null ? List.of(host) : hosts, port);
   }
 
   public String address() {

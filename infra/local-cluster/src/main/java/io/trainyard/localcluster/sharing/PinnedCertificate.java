@@ -16,6 +16,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * the cluster can have any address, and a computer a wrong clock.
  */
 final class PinnedCertificate extends X509ExtendedTrustManager {
+  /** Only the latest ones are resumed, and a tunnel gets a new one with each ping. */
+  private static final int MAX_SESSIONS = 32;
+
   private final String fingerprint;
 
   private PinnedCertificate(String fingerprint) {
@@ -26,6 +29,7 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
       context.init(null, new TrustManager[] {new PinnedCertificate(fingerprint)}, null);
+      context.getClientSessionContext().setSessionCacheSize(MAX_SESSIONS);
       return context.getSocketFactory();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has TLS 1.3", e);

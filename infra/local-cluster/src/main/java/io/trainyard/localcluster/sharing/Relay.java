@@ -16,21 +16,25 @@ final class Relay {
 
   private Relay() {}
 
-  /** Returns when both connections are closed. Uses one thread of the executor. */
-  static void run(Socket one, Socket other, Executor threads) {
+  /**
+   * Returns when both connections are closed. Uses one thread of the executor.
+   *
+   * @param heard called whenever bytes arrive from the other computer
+   */
+  static void run(Socket remote, Socket local, Executor threads, Runnable heard) {
     CompletableFuture<Void> back =
-        CompletableFuture.runAsync(() -> copyOrClose(other, one), threads);
-    copyOrClose(one, other);
+        CompletableFuture.runAsync(() -> copyOrClose(local, remote, () -> {}), threads);
+    copyOrClose(remote, local, heard);
     back.join();
-    close(one);
-    close(other);
+    close(remote);
+    close(local);
   }
 
   /** After a failure, the other direction must end, too. */
-  private static void copyOrClose(Socket from, Socket to) {
+  private static void copyOrClose(Socket from, Socket to, Runnable heard) {
     boolean complete = false;
     try {
-      copy(from, to);
+      copy(from, to, heard);
       complete = true;
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("a forwarded connection ended");
@@ -42,12 +46,13 @@ final class Relay {
     }
   }
 
-  private static void copy(Socket from, Socket to) throws IOException {
+  private static void copy(Socket from, Socket to, Runnable heard) throws IOException {
     InputStream in = from.getInputStream();
     OutputStream out = to.getOutputStream();
     byte[] buffer = new byte[BUFFER];
     int length = in.read(buffer);
     while (length >= 0) {
+      heard.run();
       out.write(buffer, 0, length);
       length = in.read(buffer);
     }

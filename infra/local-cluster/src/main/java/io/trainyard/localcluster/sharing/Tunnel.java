@@ -8,10 +8,13 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,28 +26,35 @@ import org.slf4j.LoggerFactory;
 final class Tunnel {
   private static final Logger LOG = LoggerFactory.getLogger(Tunnel.class);
 
-  /** After a network failure, clients wait for an answer for minutes if nobody closes. */
-  static final Duration SILENCE = Duration.ofSeconds(10);
+  static final Duration PING_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration SEARCH_INTERVAL = Duration.ofMillis(500);
+
+  /** Without a link, a client waits this long for one. That slows down its attempts, too. */
+  private static final long LINK_WAIT_SECONDS = 2;
 
   private final Path joinedCluster;
+  private final SSLSocketFactory sockets;
   private final ExecutorService threads;
   private final LongSupplier nanos;
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Runnable failure;
-  private volatile long lastAnswer;
+
+  /** Incomplete while the gateway cannot be reached. Then only the pings try to connect. */
+  private volatile CompletableFuture<TunnelLink> link = new CompletableFuture<>();
+
   private volatile @Nullable String lastProblem;
 
   /**
-   * @param joinedCluster the file, which is read for each connection, because the address of the
-   *     cluster can change
+   * @param joinedCluster the file, which is read for each ping, because the address of the cluster
+   *     can change
    * @param failure called when a service can no longer be offered
    */
-  Tunnel(Path joinedCluster, ExecutorService threads, LongSupplier nanos, Runnable failure) {
+  Tunnel(Path joinedCluster, ExecutorService threads, LongSupplier nanos, Runnable failure)
+      throws IOException {
     this.joinedCluster = joinedCluster;
+    this.sockets = PinnedCertificate.socketsFor(JoinedCluster.read(joinedCluster).fingerprint());
     this.threads = threads;
     this.nanos = nanos;
     this.failure = failure;
-    this.lastAnswer = nanos.getAsLong();
   }
 
   /** Offers a service on an address of this computer. Throws if the port is in use. */
@@ -71,32 +81,53 @@ final class Tunnel {
   }
 
   private void forward(String service, Socket socket) {
-    open.add(socket);
     try {
       socket.setTcpNoDelay(true);
-      JoinedCluster cluster = JoinedCluster.read(joinedCluster);
-      Socket remote = cluster.gateway().connect(cluster.membership().secret(), service);
-      Relay.run(socket, remote, threads);
-    } catch (IOException | GatewayRefusal e) {
+      link.get(LINK_WAIT_SECONDS, TimeUnit.SECONDS).forward(socket, service);
+    } catch (IOException | GatewayRefusal | ExecutionException | TimeoutException e) {
       LOG.atDebug().setCause(e).addKeyValue("service", service).log("cannot connect");
-      Relay.close(socket);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
-      open.remove(socket);
+      Relay.close(socket);
     }
   }
 
-  /** Checks whether the cluster can be reached. Closes all connections after a longer failure. */
-  void ping() {
+  /** Keeps the link alive, or looks for a new one. Returns the time until the next call. */
+  Duration ping() {
+    CompletableFuture<TunnelLink> current = link;
     try {
       JoinedCluster cluster = JoinedCluster.read(joinedCluster);
-      var unused = cluster.gateway().ping(cluster.membership().secret());
-      lastAnswer = nanos.getAsLong();
+      if (!current.isDone()) {
+        current.complete(new TunnelLink(cluster, sockets, threads, nanos));
+        LOG.atInfo().addKeyValue("host", current.join().host()).log("the cluster answers");
+      } else if (!current.join().leadsTo(cluster) || !current.join().ping()) {
+        drop(current.join(), "an address has changed");
+      }
       lastProblem = null;
     } catch (IOException | GatewayRefusal e) {
       logOnce(String.valueOf(e.getMessage()));
-      if (nanos.getAsLong() - lastAnswer > SILENCE.toNanos()) {
-        open.forEach(Relay::abort);
+      // Asking more often would not change the gateway's mind.
+      if (e instanceof GatewayRefusal) {
+        return PING_INTERVAL;
       }
+    }
+    return link.isDone() ? PING_INTERVAL : SEARCH_INTERVAL;
+  }
+
+  /** After a network failure, clients would wait for an answer for minutes if nobody closed. */
+  void closeIfSilent() {
+    CompletableFuture<TunnelLink> current = link;
+    if (current.isDone() && current.join().isSilent()) {
+      drop(current.join(), "the cluster is silent");
+    }
+  }
+
+  private synchronized void drop(TunnelLink failed, String why) {
+    if (link.isDone() && link.join().equals(failed)) {
+      link = new CompletableFuture<>();
+      LOG.warn("all connections are closed, because {}", why);
+      failed.close();
     }
   }
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Main class of the tunnel process: {@code TunnelMain <configuration file>}. */
 public final class TunnelMain {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelMain.class);
-  private static final int PING_SECONDS = 2;
+  private static final int CHECK_SECONDS = 1;
 
   private TunnelMain() {}
 
@@ -44,7 +44,20 @@ public final class TunnelMain {
     for (Map.Entry<String, String> service : config.services().entrySet()) {
       tunnel.offer(service.getKey(), HostPort.parse(service.getValue()));
     }
-    ScheduledExecutorService pings = Executors.newSingleThreadScheduledExecutor();
-    var unused = pings.scheduleWithFixedDelay(tunnel::ping, 0, PING_SECONDS, TimeUnit.SECONDS);
+    // Two threads, because a ping blocks for seconds while the network is down.
+    ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
+    var unused =
+        timer.scheduleWithFixedDelay(tunnel::closeIfSilent, 0, CHECK_SECONDS, TimeUnit.SECONDS);
+    pingFromNowOn(tunnel, timer);
+  }
+
+  private static void pingFromNowOn(Tunnel tunnel, ScheduledExecutorService timer) {
+    try {
+      long pause = tunnel.ping().toMillis();
+      var unused = timer.schedule(() -> pingFromNowOn(tunnel, timer), pause, TimeUnit.MILLISECONDS);
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("the tunnel ends");
+      end();
+    }
   }
 }

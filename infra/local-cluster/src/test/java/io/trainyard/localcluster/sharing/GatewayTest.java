@@ -7,116 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.localcluster.certificate.ClusterCertificate;
-import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway in front of a service that sends everything back, and a tunnel to it. */
-class GatewayTest {
-  /** Shared, because making a certificate takes a second. */
-  @TempDir static Path clusterFolder;
-
-  @TempDir Path folder;
-
-  private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-  private final AtomicLong nanos = new AtomicLong();
-  private final ComputerConnections connections = new ComputerConnections(nanos::get);
-
-  @SuppressWarnings("NullAway.Init")
-  private ServerSocket service;
-
-  @SuppressWarnings("NullAway.Init")
-  private ServerSocket server;
-
-  @SuppressWarnings("NullAway.Init")
-  private ClusterMembers cluster;
-
-  @SuppressWarnings("NullAway.Init")
-  private String fingerprint;
-
-  @BeforeEach
-  void start() throws Exception {
-    service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    threads.execute(this::echo);
-    LocalClusterFolder data = new LocalClusterFolder(clusterFolder);
-    ClusterCertificate certificate = ClusterCertificate.of(data);
-    String password = data.login().password();
-    fingerprint = certificate.fingerprint(password);
-    Path shared = Files.createFile(folder.resolve("shared.json"));
-    GatewayConfig config =
-        new GatewayConfig(
-            0,
-            "id",
-            password,
-            "token",
-            Map.of("redis", "127.0.0.1:" + service.getLocalPort(), "kafka-1", "127.0.0.1:1"),
-            shared.toString(),
-            certificate.keyStore().toString());
-    server = GatewayMain.listen(config);
-    cluster = new ClusterMembers(shared, Clock.systemUTC());
-    Gateway gateway = new Gateway(config, cluster, server, connections, threads, timer);
-    threads.execute(
-        () -> {
-          try {
-            gateway.run();
-          } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-          }
-        });
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    server.close();
-    service.close();
-    threads.shutdownNow();
-    timer.shutdownNow();
-  }
-
-  private void echo() {
-    while (!service.isClosed()) {
-      try {
-        Socket socket = service.accept();
-        threads.execute(() -> sendBack(socket));
-      } catch (IOException e) {
-        return; // The test has ended.
-      }
-    }
-  }
-
-  private static void sendBack(Socket socket) {
-    try (socket) {
-      socket.getInputStream().transferTo(socket.getOutputStream());
-    } catch (IOException e) {
-      Relay.close(socket); // The test or the gateway has closed the connection.
-    }
-  }
-
-  private GatewayClient client() {
-    return new GatewayClient("127.0.0.1", server.getLocalPort(), fingerprint);
-  }
-
+class GatewayTest extends RunningGateway {
   @Test
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
     String secret = cluster.join(cluster.invite(), "laptop", "host");
@@ -128,7 +28,8 @@ class GatewayTest {
                 Relay.run(
                     front.accept(),
                     new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()),
-                    threads);
+                    threads,
+                    () -> {});
                 return true;
               });
 
@@ -138,43 +39,9 @@ class GatewayTest {
   }
 
   @Test
-  void forwardsAllBytesOfAMemberThroughTheTunnel() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
-    Path joined = folder.resolve("joined.json");
-    new JoinedCluster(
-            "127.0.0.1",
-            server.getLocalPort(),
-            fingerprint,
-            new Membership("laptop", secret, "id", "", "", Map.of()))
-        .write(joined);
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
-    new Tunnel(joined, threads, System::nanoTime, () -> {})
-        .offer("redis", new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    byte[] sent = new byte[3_000_000];
-    new Random(1).nextBytes(sent);
-
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      threads.execute(
-          () -> {
-            try {
-              socket.getOutputStream().write(sent);
-              socket.shutdownOutput();
-            } catch (IOException e) {
-              throw new java.io.UncheckedIOException(e);
-            }
-          });
-      // Without the bytes in the message of a failure.
-      assertThat(Arrays.equals(socket.getInputStream().readAllBytes(), sent)).isTrue();
-    }
-  }
-
-  @Test
   void refusesWhoeverIsNoMember() throws IOException {
     for (String secret : new String[] {"", "guess", cluster.invite()}) {
-      assertThatThrownBy(() -> client().connect(secret, "redis"))
+      assertThatThrownBy(() -> client().connect(secret, "redis", "link"))
           .isInstanceOf(GatewayRefusal.class)
           .hasMessageContaining("not a member");
       assertThatThrownBy(() -> client().ping(secret)).isInstanceOf(GatewayRefusal.class);
@@ -188,11 +55,11 @@ class GatewayTest {
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + other.getLocalPort();
-      assertThatThrownBy(() -> client().connect(secret, address))
+      assertThatThrownBy(() -> client().connect(secret, address, "link"))
           .isInstanceOf(GatewayRefusal.class)
           .hasMessageContaining("no service");
     }
-    assertThatThrownBy(() -> client().connect(secret, "kafka-1"))
+    assertThatThrownBy(() -> client().connect(secret, "kafka-1", "link"))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("does not answer");
   }
@@ -208,7 +75,8 @@ class GatewayTest {
 
   @Test
   void sendsTheVersionThatReleasedGatewaysDemand() {
-    GatewayRequest request = new GatewayRequest(GatewayRequest.Action.JOIN, "secret", "laptop");
+    GatewayRequest request =
+        new GatewayRequest(GatewayRequest.Action.JOIN, "secret", "laptop", null);
 
     assertThat(Json.text(request)).contains("\"version\":\"0.1.0-SNAPSHOT\"");
   }
@@ -228,7 +96,8 @@ class GatewayTest {
   private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
     String secret =
         cluster.join(cluster.invite(), "v" + protocol.version().replace('.', '-'), "host");
-    return ask(new GatewayRequest(GatewayRequest.Action.CONNECT, secret, "", "redis", protocol))
+    return ask(new GatewayRequest(
+            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null))
         .problem();
   }
 
@@ -262,26 +131,42 @@ class GatewayTest {
   @Test
   void closesTheConnectionsOfASilentComputer() throws IOException {
     String secret = cluster.join(cluster.invite(), "laptop", "host");
-    try (Socket socket = client().connect(secret, "redis")) {
+    try (Socket socket = client().connect(secret, "redis", "link")) {
       socket.getOutputStream().write("x".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('x');
       nanos.addAndGet(ComputerConnections.SILENCE.toNanos());
       connections.closeSilent();
       socket.getOutputStream().write("y".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('y');
+      // Its data counts as a sign of life.
+      nanos.addAndGet(ComputerConnections.SILENCE.toNanos());
+      connections.closeSilent();
+      assertThat(echoes(socket)).isTrue();
 
-      nanos.incrementAndGet();
+      nanos.addAndGet(ComputerConnections.SILENCE.toNanos() + 1);
       connections.closeSilent();
 
       await().untilAsserted(() -> assertThat(isOver(socket)).isTrue());
     }
   }
 
-  private static boolean isOver(Socket socket) {
-    try {
-      return socket.getInputStream().read() < 0;
-    } catch (IOException e) {
-      return true;
+  @Test
+  void closesTheConnectionsOfAComputersFormerLink() throws IOException {
+    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String another = cluster.join(cluster.invite(), "desk", "host");
+    try (Socket former = client().connect(secret, "redis", "former");
+        Socket current = client().connect(secret, "redis", "current");
+        Socket ofAnother = client().connect(another, "redis", "former")) {
+      // As the supervisor does, which has no link.
+      var services = client().ping(secret);
+      assertThat(services).containsKey("redis");
+      assertThat(echoes(former)).isTrue();
+
+      var unused = client().ping(secret, "current");
+
+      assertThat(isOver(former)).isTrue();
+      assertThat(echoes(current)).isTrue();
+      assertThat(echoes(ofAnother)).isTrue();
     }
   }
 

@@ -32,6 +32,15 @@ class InvitationTest {
   }
 
   @Test
+  void carriesSeveralAddressesInOneWord() {
+    String text = "trainyard join 192.168.1.20+10.8.0.2:7443 " + ONE.token().text();
+
+    assertThat(Invitation.parse(text).gateway().hosts())
+        .containsExactly("192.168.1.20", "10.8.0.2");
+    assertThat(Invitation.parse(text).text()).isEqualTo(text);
+  }
+
+  @Test
   void everyCutInvitationIsIncomplete() {
     IntStream.range(0, ONE.text().length())
         .mapToObj(end -> ONE.text().substring(0, end))

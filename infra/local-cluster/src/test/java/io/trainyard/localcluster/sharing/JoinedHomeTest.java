@@ -20,7 +20,7 @@ class JoinedHomeTest {
       TrainyardHome home = TrainyardHome.open(disk.getPath("/Users/Ada/.trainyard"));
       Membership member = new Membership("ada", "secret", "id", "password", "token", Map.of());
 
-      new JoinedHome(home).create(new JoinedCluster("127.0.0.1", 1, "fingerprint", member));
+      new JoinedHome(home).create(new JoinedCluster("127.0.0.1", 1, "fingerprint", member, null));
 
       assertThat(home.active().folder()).isEqualTo(home.joined());
       assertThat(home.active().token().secret()).isEqualTo("token");

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PortOwners {
   private static final int ROOT = 0;
+  private static final List<String> LISTS = List.of("net/tcp", "net/tcp6");
 
   private final Path processes;
   private final @Nullable Path secret;
@@ -67,6 +68,34 @@ public final class PortOwners {
     // Linux lists the listeners first, and takes milliseconds to find all connections.
     Optional<List<TcpSocket>> sockets = sockets(address.getPort(), TcpSocket::isListener);
     return sockets.isPresent() && !areTrusted(TcpSocket.listenersOn(address, sockets.get()));
+  }
+
+  /**
+   * Connects to a port of this computer, and tells whether the program there belongs to this user.
+   * Usually reads only the list of listeners, so its cost does not grow with the connections.
+   */
+  public boolean connectToOwn(Socket socket, InetSocketAddress address, int timeoutMillis)
+      throws IOException {
+    Optional<TcpSocket> before = exactListener(address);
+    socket.connect(address, timeoutMillis);
+    // While a socket listens on exactly this address, no other user can get a connection to it.
+    if (before.isPresent() && before.equals(exactListener(address))) {
+      return areTrusted(List.of(before.get()));
+    }
+    // One search at a time, so that many connections cannot take all cores.
+    synchronized (this) {
+      return isOwnPeer(socket);
+    }
+  }
+
+  private Optional<TcpSocket> exactListener(InetSocketAddress address) throws IOException {
+    for (String list : LISTS) {
+      Optional<TcpSocket> found = ListenerSearch.find(processes.resolve(list), address);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
   }
 
   /** {@link #isOwnPeer(InetSocketAddress, InetSocketAddress)} for a connected socket. */
@@ -128,7 +157,7 @@ public final class PortOwners {
   private Optional<List<TcpSocket>> sockets(int port, Predicate<String> readOn) throws IOException {
     List<TcpSocket> sockets = new ArrayList<>();
     boolean listed = false;
-    for (String list : List.of("net/tcp", "net/tcp6")) {
+    for (String list : LISTS) {
       listed |= addSockets(processes.resolve(list), port, readOn, sockets);
     }
     return listed ? Optional.of(sockets) : Optional.empty();

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -151,6 +152,60 @@ class PortOwnersTest {
         assertThat(owners.isOwnPeer(near, far)).isTrue();
       }
       assertThat(owners.isTakenByAnotherUser("localhost", far.getPort())).isFalse();
+    }
+  }
+
+  @Test
+  void aListenerThatStaysDecidesWithoutALookAtTheConnections() throws IOException {
+    write(listening(CLIENT, other), listening(REDIS, own), accepted(own));
+    Files.writeString(
+        processes.resolve("net/tcp"), "unreadable:18EB line\n", StandardOpenOption.APPEND);
+    assertThat(connectsToOwn()).isTrue();
+
+    write(listening(REDIS, other));
+    assertThat(connectsToOwn()).isFalse();
+  }
+
+  @Test
+  void ifTheListenerChangesMeanwhileTheConnectionDecides() throws IOException {
+    TcpSocket restarted = new TcpSocket(REDIS, NONE, TcpSocket.LISTENING, own, 9);
+    write(listening(REDIS, own));
+    assertThat(connectsToOwn(restarted, accepted(other))).isFalse();
+    write(listening(REDIS, own));
+    assertThat(connectsToOwn(restarted, accepted(own))).isTrue();
+    write();
+    assertThat(connectsToOwn(restarted, accepted(other))).isFalse();
+  }
+
+  @Test
+  void aListenerOnAllAddressesDoesNotDecide() throws IOException {
+    write(listening(new InetSocketAddress("0.0.0.0", 6379), own), accepted(other));
+
+    assertThat(connectsToOwn()).isFalse();
+  }
+
+  /** The socket connects to nothing. Meanwhile, the list changes to these sockets, if any. */
+  private boolean connectsToOwn(TcpSocket... afterwards) throws IOException {
+    try (Socket socket =
+        new Socket() {
+          @Override
+          public void connect(SocketAddress address, int timeout) throws IOException {
+            if (afterwards.length > 0) {
+              write(afterwards);
+            }
+          }
+
+          @Override
+          public SocketAddress getLocalSocketAddress() {
+            return CLIENT;
+          }
+
+          @Override
+          public SocketAddress getRemoteSocketAddress() {
+            return REDIS;
+          }
+        }) {
+      return new PortOwners(processes).connectToOwn(socket, REDIS, 0);
     }
   }
 

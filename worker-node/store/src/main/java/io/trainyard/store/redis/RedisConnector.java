@@ -10,7 +10,6 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.Delay;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -42,15 +41,7 @@ final class RedisConnector implements AutoCloseable {
   private volatile @Nullable StatefulRedisConnection<byte[], byte[]> connection;
 
   RedisConnector(RedisSettings settings) {
-    resources =
-        settings
-            .resources()
-            .ioThreadPoolSize(2)
-            .computationThreadPoolSize(2)
-            .reconnectDelay(
-                Delay.exponential(
-                    Duration.ofMillis(50), Duration.ofSeconds(2), 2, TimeUnit.MILLISECONDS))
-            .build();
+    resources = settings.resources().ioThreadPoolSize(2).computationThreadPoolSize(2).build();
     uri = settings.address(LOGIN_TIMEOUT);
     client = RedisClient.create(resources, uri);
     client.setOptions(

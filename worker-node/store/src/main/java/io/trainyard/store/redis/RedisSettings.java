@@ -2,9 +2,11 @@ package io.trainyard.store.redis;
 
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.Delay;
 import io.trainyard.contract.port.PortOwners;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The address of Redis.
@@ -19,6 +21,10 @@ public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
   /** Four chunks at 2 Mbit/s. Asking Cassandra sooner would fetch them twice over the same link. */
   public static final Duration SLOW_LINK_TIMEOUT = Duration.ofSeconds(90);
 
+  /** By default, the client would wait for up to 30 s after Redis can be reached again. */
+  private static final Delay RECONNECT_DELAY =
+      Delay.exponential(Duration.ofMillis(50), Duration.ofSeconds(1), 2, TimeUnit.MILLISECONDS);
+
   /** The address for the Redis client, with this timeout for commands. */
   public RedisURI address(Duration commandTimeout) {
     RedisURI address = RedisURI.create(uri);
@@ -28,7 +34,7 @@ public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
 
   /** The threads and connections of a client. Whoever builds them must also shut them down. */
   public ClientResources.Builder resources() {
-    ClientResources.Builder resources = ClientResources.builder();
+    ClientResources.Builder resources = ClientResources.builder().reconnectDelay(RECONNECT_DELAY);
     return onlyOwn
         ? resources.nettyCustomizer(new PeerCheck(PortOwners.ofThisComputer()))
         : resources;

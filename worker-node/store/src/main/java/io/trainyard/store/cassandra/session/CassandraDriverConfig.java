@@ -69,7 +69,7 @@ final class CassandraDriverConfig {
         .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, CONTROL_TIMEOUT)
         .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, CONTROL_TIMEOUT)
         .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
-        .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
+        .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(2))
         .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(5))
         .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, delay.plusSeconds(3))
         // By default the driver collects schema events for a second, which every DDL statement

@@ -1,0 +1,119 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A gateway in front of a service that sends everything back. */
+abstract class RunningGateway {
+  /** Shared, because making a certificate takes a second. */
+  @TempDir static Path clusterFolder;
+
+  @TempDir Path folder;
+
+  final ExecutorService threads = Executors.newCachedThreadPool();
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  final AtomicLong nanos = new AtomicLong();
+  final ComputerConnections connections = new ComputerConnections(nanos::get);
+
+  @SuppressWarnings("NullAway.Init")
+  private ServerSocket service;
+
+  @SuppressWarnings("NullAway.Init")
+  ServerSocket server;
+
+  @SuppressWarnings("NullAway.Init")
+  ClusterMembers cluster;
+
+  @SuppressWarnings("NullAway.Init")
+  String fingerprint;
+
+  @BeforeEach
+  void start() throws Exception {
+    service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    threads.execute(this::echo);
+    LocalClusterFolder data = new LocalClusterFolder(clusterFolder);
+    ClusterCertificate certificate = ClusterCertificate.of(data);
+    String password = data.login().password();
+    fingerprint = certificate.fingerprint(password);
+    Path shared = Files.createFile(folder.resolve("shared.json"));
+    GatewayConfig config =
+        new GatewayConfig(
+            0,
+            "id",
+            password,
+            "token",
+            Map.of("redis", "127.0.0.1:" + service.getLocalPort(), "kafka-1", "127.0.0.1:1"),
+            shared.toString(),
+            certificate.keyStore().toString());
+    server = GatewayMain.listen(config);
+    cluster = new ClusterMembers(shared, Clock.systemUTC());
+    Gateway gateway = new Gateway(config, cluster, server, connections, threads, timer);
+    threads.execute(
+        () -> {
+          try {
+            gateway.run();
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        });
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    server.close();
+    service.close();
+    threads.shutdownNow();
+    timer.shutdownNow();
+  }
+
+  private void echo() {
+    while (!service.isClosed()) {
+      try {
+        Socket socket = service.accept();
+        threads.execute(() -> sendBack(socket));
+      } catch (IOException e) {
+        return; // The test has ended.
+      }
+    }
+  }
+
+  private static void sendBack(Socket socket) {
+    try (socket) {
+      socket.getInputStream().transferTo(socket.getOutputStream());
+    } catch (IOException e) {
+      Relay.close(socket); // The test or the gateway has closed the connection.
+    }
+  }
+
+  GatewayClient client() {
+    return new GatewayClient("127.0.0.1", server.getLocalPort(), fingerprint);
+  }
+
+  static boolean echoes(Socket socket) throws IOException {
+    socket.getOutputStream().write('e');
+    return socket.getInputStream().read() == 'e';
+  }
+
+  static boolean isOver(Socket socket) {
+    try {
+      return socket.getInputStream().read() < 0;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+}
