@@ -11,8 +11,11 @@ import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.geometry.Insets;
@@ -102,19 +105,12 @@ final class TimelineCard extends VBox {
     if (isVisible()) {
       Instant from = Collections.min(all.stream().map(RunTimeline.Slice::from).toList());
       Instant to = Collections.max(all.stream().map(RunTimeline.Slice::to).toList());
-      boolean named =
-          timeline.lanes().stream().map(RunTimeline.Lane::computer).distinct().count()
-              == timeline.lanes().size();
-      lanes
-          .getChildren()
-          .setAll(
-              timeline.lanes().stream()
-                  .map(
-                      lane ->
-                          row(
-                              named ? lane.computer() : lane.worker(),
-                              new TimelineLane(lane.slices(), from, to)))
-                  .toList());
+      List<String> names = names(timeline.lanes());
+      lanes.getChildren().clear();
+      for (int i = 0; i < names.size(); i++) {
+        TimelineLane lane = new TimelineLane(timeline.lanes().get(i).slices(), from, to);
+        lanes.getChildren().add(row(names.get(i), lane));
+      }
       HBox times =
           LabelFactory.line(
               0,
@@ -124,6 +120,17 @@ final class TimelineCard extends VBox {
       times.setPadding(new Insets(0, 0, 0, NAME_WIDTH));
       lanes.getChildren().add(times);
     }
+  }
+
+  /** A further worker of a computer gets a number, so that no lane ever changes its name. */
+  static List<String> names(List<RunTimeline.Lane> lanes) {
+    Map<String, Integer> counts = new HashMap<>();
+    List<String> names = new ArrayList<>();
+    for (RunTimeline.Lane lane : lanes) {
+      int number = counts.merge(lane.computer(), 1, Integer::sum);
+      names.add(number == 1 ? lane.computer() : lane.computer() + " (" + number + ")");
+    }
+    return names;
   }
 
   private Node row(String name, TimelineLane lane) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param linkMegabits per second, as the messages of rounds went, latency included
  * @param released why it no longer helped at the end: {@code SLOW_LINK}, {@code NO_GAIN} or {@code
  *     UNRELIABLE}
+ * @param failure why it counts as {@code UNRELIABLE}: {@code LATE}, {@code INCOMPLETE}, {@code
+ *     NOT_FINITE}, {@code HIGH_LOSS} or {@code LARGE_CHANGE}; null before 0.6.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ComputerWork(
@@ -19,4 +21,15 @@ public record ComputerWork(
     double share,
     @Nullable Double savedSeconds,
     @Nullable Double linkMegabits,
-    @Nullable String released) {}
+    @Nullable String released,
+    @Nullable String failure) {
+  /** The work of a computer without a named failure. */
+  public ComputerWork(
+      String computer,
+      double share,
+      @Nullable Double savedSeconds,
+      @Nullable Double linkMegabits,
+      @Nullable String released) {
+    this(computer, share, savedSeconds, linkMegabits, released, null);
+  }
+}

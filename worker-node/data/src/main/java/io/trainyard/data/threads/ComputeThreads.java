@@ -87,6 +87,11 @@ public final class ComputeThreads implements AutoCloseable {
     return budget.free();
   }
 
+  /** For how long callers have slept so far while other threads ended their pieces. */
+  public long awaitedNanos() {
+    return pool.awaitedNanos();
+  }
+
   /** For pieces of microseconds to milliseconds. */
   public void forEach(int pieces, IntConsumer piece) {
     pool.run(new Job(pieces, pieces, piece), () -> {});

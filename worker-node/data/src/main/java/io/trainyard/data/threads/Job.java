@@ -4,6 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,11 +87,14 @@ final class Job {
   }
 
   /** Waits even if interrupted, because the running pieces use the caller's data. */
-  void await(Runnable meanwhile) {
+  void await(Runnable meanwhile, LongConsumer waitedNanos) {
     boolean interrupted = false;
     while (!isDone()) {
+      long from = System.nanoTime();
       try {
-        if (!unfinished.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+        boolean done = unfinished.await(CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        waitedNanos.accept(System.nanoTime() - from);
+        if (!done) {
           attempt(meanwhile);
         }
       } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class Pool {
   private final AtomicInteger spinning = new AtomicInteger();
   private final AtomicInteger sleeping = new AtomicInteger();
   private final Semaphore wakeUps = new Semaphore(0);
+  private final LongAdder awaited = new LongAdder();
   private volatile boolean closed;
 
   Pool(int limit, CoreBudget budget) {
@@ -42,7 +44,7 @@ final class Pool {
       if (!spinUntil(job::isDone)) {
         budget.leave();
         job.attempt(this::wakeIfNeeded);
-        job.await(whileWaiting);
+        job.await(whileWaiting, outermost ? awaited::add : nanos -> {});
         budget.enter();
       }
     } finally {
@@ -52,6 +54,10 @@ final class Pool {
       }
     }
     job.throwIfFailed();
+  }
+
+  long awaitedNanos() {
+    return awaited.sum();
   }
 
   private void share(Job job) {

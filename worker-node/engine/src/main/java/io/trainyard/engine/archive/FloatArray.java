@@ -131,6 +131,20 @@ public final class FloatArray {
     }
   }
 
+  /** The Euclidean length. */
+  public double norm() {
+    float[] block = new float[BLOCK];
+    double squares = 0;
+    for (int first = 0; first < length(); first += BLOCK) {
+      int count = Math.min(BLOCK, length() - first);
+      get(first, block, count);
+      for (int i = 0; i < count; i++) {
+        squares += block[i] * block[i];
+      }
+    }
+    return Math.sqrt(squares);
+  }
+
   /** The Euclidean distance to an array of the same length. */
   public double distanceTo(FloatArray other) {
     float[] own = new float[BLOCK];

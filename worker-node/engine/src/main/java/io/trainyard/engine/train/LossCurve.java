@@ -37,7 +37,7 @@ public final class LossCurve {
 
   /**
    * @param loss the mean over the items since the previous point
-   * @param score the mean over the same batches; with helpers, over this worker's share of them
+   * @param score the mean over the same batches
    * @param age how long before the end of its round the point was reached
    */
   record Point(double loss, @Nullable Score score, double itemsPerSecond, Duration age) {}
@@ -64,12 +64,13 @@ public final class LossCurve {
     roundEnd = now;
   }
 
-  void add(LearnedBatch batch, @Nullable Score score) {
+  void add(LearnedBatch batch) {
     iterations++;
     items += batch.items();
     itemsToCome -= batch.items();
     loss += batch.loss() * batch.items();
     seconds += secondsPerItem * batch.items();
+    Score score = batch.score();
     if (score != null) {
       double before = scoreSum == null ? 0 : scoreSum.value();
       scoreSum = new Score(score.metric(), before + score.value() * batch.items());

@@ -1,9 +1,7 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.train.parallel.LearnedBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the events of a training, always on the learning thread, so a listener that blocks also
@@ -20,7 +18,7 @@ public interface TrainingListener {
   default void stepDone(TrainingPhase phase) {}
 
   /** Called for each iteration, with the network's training score if it has one. */
-  default void batchLearned(LearnedBatch batch, @Nullable Score score) {}
+  default void batchLearned(LearnedBatch batch) {}
 
   /** Called for each batch of a validation, whose first item has this position in the split. */
   default void validationAnswered(long first, Batch batch, float[] answers) {}

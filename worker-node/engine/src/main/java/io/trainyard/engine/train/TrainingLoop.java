@@ -309,11 +309,10 @@ public final class TrainingLoop implements RunningTraining {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
     curve.roundEnded(learned.get(), epochWatch.seconds());
-    for (int i = 0; i < learned.get().size(); i++) {
-      LearnedBatch batch = learned.get().get(i);
+    for (LearnedBatch batch : learned.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {
-        tally.count(batch, learner.scoreAt(round.firstIteration() + i));
+        tally.count(batch);
         diverged = divergence.checkCountedBatch();
       }
       if (diverged.isPresent()) {

@@ -2,7 +2,6 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.parallel.LearnedBatch;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where a training stands: counts its batches and epochs, reports them, applies steering, and says
@@ -131,12 +129,12 @@ public final class TrainingTally {
     return applied;
   }
 
-  public void count(LearnedBatch batch, @Nullable Score score) {
+  public void count(LearnedBatch batch) {
     iteration++;
     items += batch.items();
     epoch = epoch.plusBatch(batch.items(), batch.loss());
-    curve.add(batch, score);
-    listener.batchLearned(batch, score);
+    curve.add(batch);
+    listener.batchLearned(batch);
     listener.stepDone(TrainingPhase.TRAIN);
     if (curve.isDue(epoch.iterations(), totalIterations())) {
       reportPoint();

@@ -5,6 +5,7 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,8 +28,7 @@ final class LocalHelpers implements HelperWorkers {
     TAKES_NOTHING
   }
 
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Result(AveragedNumbers parameters, double[] losses) {}
+  private record Result(AveragedNumbers parameters, ShareMetrics metrics) {}
 
   private final TrainingJob job;
   private final IntUnaryOperator sharesOfRound;
@@ -76,16 +76,16 @@ final class LocalHelpers implements HelperWorkers {
     try (WorkerShareLearner learner =
         new WorkerShareLearner(
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
-      double[] losses = learner.learn(round, share, () -> false).orElseThrow();
+      ShareMetrics metrics = learner.learn(round, share, () -> false).orElseThrow();
       learnedShares++;
-      return new Result(new AveragedNumbers(network.state()), losses);
+      return new Result(new AveragedNumbers(network.state()), metrics);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public Optional<double[]> awaitResult(
+  public Optional<ShareMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
     Result result = results.get(share);
     if (result == null) {
@@ -99,7 +99,7 @@ final class LocalHelpers implements HelperWorkers {
       result.parameters().get(first, block, length);
       parameters.accept(first, block, length);
     }
-    return end == all ? Optional.of(result.losses()) : Optional.empty();
+    return end == all ? Optional.of(result.metrics()) : Optional.empty();
   }
 
   @Override

@@ -67,11 +67,11 @@ class LossCurveTest implements TrainingListener {
 
   private static List<LossCurve.Point> pointsOfRound(int iterations, double seconds, long total) {
     LossCurve curve = new LossCurve(total * 4, 4);
-    LearnedBatch batch = new LearnedBatch(4, 1);
+    LearnedBatch batch = new LearnedBatch(4, 1, null);
     curve.roundEnded(Collections.nCopies(iterations, batch), seconds);
     List<LossCurve.Point> taken = new ArrayList<>();
     for (int i = 1; i <= iterations; i++) {
-      curve.add(batch, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5));
+      curve.add(new LearnedBatch(4, 1, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5)));
       if (curve.isDue(i, total)) {
         LossCurve.Point point = curve.takePoint();
         taken.add(

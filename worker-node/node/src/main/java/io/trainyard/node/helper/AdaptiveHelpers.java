@@ -9,9 +9,11 @@ import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.OwnerSpeed;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShareLimits;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.engine.train.parallel.SharePlanner;
 import io.trainyard.engine.train.parallel.SharePlanner.Pace;
 import io.trainyard.engine.train.parallel.SharePlanner.Plan;
+import io.trainyard.node.helper.ledger.Release;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.helper.ledger.WorkerContributions;
 import io.trainyard.store.cache.WorkerExchange;
@@ -99,8 +101,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
             usualPlan(
                 measured.stream().map(each -> new Pace(each.worker(), each.pace().step(), 0)));
         boolean link = onCables.uses(helper.worker()) && !usual.uses(helper.worker());
-        roster.release(
-            helper.worker(), link ? WorkLedger.Release.SLOW_LINK : WorkLedger.Release.NO_GAIN);
+        roster.release(helper.worker(), link ? Release.SLOW_LINK : Release.NO_GAIN);
       }
     }
   }
@@ -201,22 +202,23 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
 
   /** Waits as long as the helper's measured speed suggests, whatever the patience. */
   @Override
-  public Optional<double[]> awaitResult(
+  public Optional<ShareMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
     String worker = planned.get(share).worker();
     OwnShare beside = Objects.requireNonNull(own);
     awaitAnswer(worker, stopped);
-    Optional<MeasuredHelper.Result> result =
-        roster
-            .find(worker)
-            .flatMap(MeasuredHelper::takeResult)
-            .filter(answer -> answer.isPlausibleBeside(beside));
-    result.ifPresent(answer -> answer.change().applyTo(beside.start(), parameters));
-    learners.put(share, result.isPresent() ? worker : ledger.owner());
-    if (result.isEmpty() && roster.find(worker).isPresent() && !stopped.getAsBoolean()) {
-      roster.failed(worker);
+    Optional<HelperResult> result = roster.find(worker).flatMap(MeasuredHelper::takeResult);
+    Optional<Release> refusal =
+        result.isPresent() ? result.get().refusal(beside) : Optional.of(Release.LATE);
+    learners.put(share, refusal.isEmpty() ? worker : ledger.owner());
+    if (refusal.isEmpty()) {
+      result.orElseThrow().change().applyTo(beside.start(), parameters);
+      return result.map(HelperResult::metrics);
     }
-    return result.map(MeasuredHelper.Result::losses);
+    if (roster.find(worker).isPresent() && !stopped.getAsBoolean()) {
+      roster.release(worker, refusal.get());
+    }
+    return Optional.empty();
   }
 
   private void awaitAnswer(String worker, BooleanSupplier stopped) {

@@ -9,7 +9,7 @@ public record ExchangeKeys(String runId, int attempt) {
    * Increase this when the messages or the arithmetic of a share change, so that workers of
    * different versions never meet.
    */
-  private static final int FORMAT = 10;
+  private static final int FORMAT = 11;
 
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 

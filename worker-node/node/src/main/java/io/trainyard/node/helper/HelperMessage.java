@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -45,13 +46,9 @@ sealed interface HelperMessage {
   /** A helper has got a run of its own or shuts down. */
   record Left(String worker) implements HelperMessage {}
 
-  /**
-   * A helper has learned a share and stored the network's parameters.
-   *
-   * @param losses of each iteration
-   */
-  @SuppressWarnings("ArrayRecordComponent")
-  record Learned(String worker, long round, int share, double[] losses) implements HelperMessage {}
+  /** A helper has learned a share and stored the network's parameters. */
+  record Learned(String worker, long round, int share, ShareMetrics metrics)
+      implements HelperMessage {}
 
   /**
    * The owner needs this helper, which should load the dataset.
@@ -81,8 +78,7 @@ sealed interface HelperMessage {
    *
    * @param nanos how long the learning took
    */
-  @SuppressWarnings("ArrayRecordComponent")
-  record Changed(String worker, long number, double[] losses, long nanos)
+  record Changed(String worker, long number, ShareMetrics metrics, long nanos)
       implements HelperMessage {}
 
   /** The helper should answer these items with the model, in this order. */

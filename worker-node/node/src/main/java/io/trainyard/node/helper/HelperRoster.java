@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.node.helper.ledger.Release;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,22 +17,17 @@ final class HelperRoster {
   /** Only an idle helper offers its help. If it does so this long after a trial, that was lost. */
   private static final long LOST_TRIAL = Duration.ofSeconds(10).toNanos();
 
-  private static final long FIRST_PAUSE = Duration.ofSeconds(1).toNanos();
-  private static final long LONGEST_PAUSE = Duration.ofMinutes(2).toNanos();
-
   private final HelpersConnection connection;
   private final int most;
   private final int window;
   private final WorkLedger ledger;
   private final LongSupplier nanoTime;
   private final Map<String, MeasuredHelper> helpers = new TreeMap<>();
-  private final Map<String, Pause> pauses = new HashMap<>();
+  private final Map<String, HelperPause> pauses = new HashMap<>();
   private final Set<String> prepared = new HashSet<>();
   private long lastRead;
   private long reads;
   private long quickestRead = Long.MAX_VALUE;
-
-  private record Pause(long until, long length) {}
 
   /** See {@link SharedData#window} for the window. */
   HelperRoster(
@@ -96,18 +92,13 @@ final class HelperRoster {
     parcel.ifPresent(arrived -> handle(arrived, lastRead));
   }
 
-  /** It starts afresh after a pause, which doubles with each failure soon after the one before. */
-  void failed(String worker) {
-    Pause last = pauses.get(worker);
-    boolean again = last != null && nanoTime.getAsLong() - last.until() < LONGEST_PAUSE / 4;
-    pause(worker, last != null && again ? Math.min(LONGEST_PAUSE, 2 * last.length()) : FIRST_PAUSE);
-    ledger.release(worker, WorkLedger.Release.UNRELIABLE);
-  }
-
-  /** It gets another chance later, because links and loads change. */
-  void release(String worker, WorkLedger.Release why) {
-    pause(worker, LONGEST_PAUSE);
-    connection.send(worker, new HelperMessage.Rest());
+  /** It starts afresh after a pause, because links and loads change. */
+  void release(String worker, Release why) {
+    remove(worker);
+    pauses.put(worker, HelperPause.after(pauses.get(worker), why, nanoTime.getAsLong()));
+    if (!why.isFailure()) {
+      connection.send(worker, new HelperMessage.Rest());
+    }
     ledger.release(worker, why);
   }
 
@@ -139,12 +130,12 @@ final class HelperRoster {
     if (lost || !offer.ready()) {
       remove(worker);
     }
-    Pause pause = pauses.get(worker);
+    HelperPause pause = pauses.get(worker);
     boolean surplus = helpers.size() >= most && !helpers.containsKey(worker);
     if (surplus && prepared.remove(worker)) {
       connection.send(worker, new HelperMessage.Rest());
     }
-    if (surplus || (pause != null && now < pause.until())) {
+    if (surplus || (pause != null && !pause.isOver(now))) {
       return;
     }
     ledger.meet(worker);
@@ -154,11 +145,6 @@ final class HelperRoster {
     } else {
       connection.send(worker, new HelperMessage.Prepare(window));
     }
-  }
-
-  private void pause(String worker, long length) {
-    remove(worker);
-    pauses.put(worker, new Pause(nanoTime.getAsLong() + length, length));
   }
 
   private void remove(String worker) {

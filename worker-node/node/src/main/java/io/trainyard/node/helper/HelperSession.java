@@ -31,6 +31,9 @@ public final class HelperSession implements Runnable {
   /** Bridges the pauses between the jobs of a run. */
   private static final long WORK_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
+  /** Bridges the owner's other work between two shares, such as a checkpoint. */
+  private static final long SHARE_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+
   private final RunToHelp run;
   private final String workerId;
   private final WorkerExchange exchange;
@@ -147,11 +150,11 @@ public final class HelperSession implements Runnable {
   private void handle(Parcel parcel) throws IOException {
     HelperMessage job = parcel.message();
     if (job instanceof HelperMessage.Learn learn && training != null) {
-      training.learn(learn, () -> stopped);
+      training.learn(learn, this::workStep);
     } else if (job instanceof HelperMessage.LearnOnward learn && training != null) {
-      training.learn(learn, new QuantizedChange(parcel.payload()), () -> stopped);
+      training.learn(learn, new QuantizedChange(parcel.payload()), this::workStep);
     } else if (job instanceof HelperMessage.Answer answer && training != null) {
-      training.answer(answer, () -> stopped);
+      training.answer(answer, this::workStep);
     } else if (job instanceof HelperMessage.Rest) {
       release();
       waitingSince = nanoTime.getAsLong();
@@ -179,11 +182,14 @@ public final class HelperSession implements Runnable {
     return stopped;
   }
 
-  /** Whether it learns shares, or has just done a job. Any thread may call. */
+  /**
+   * Whether it has just worked on a share or a job. To have loaded the dataset is not enough,
+   * because the owner may give it no share. Any thread may call.
+   */
   boolean isWorking() {
     Long last = lastWork;
-    return !stopped
-        && (training != null || (last != null && nanoTime.getAsLong() - last < WORK_PAUSE_NANOS));
+    long pause = training == null ? WORK_PAUSE_NANOS : SHARE_PAUSE_NANOS;
+    return !stopped && last != null && nanoTime.getAsLong() - last < pause;
   }
 
   private void send(HelperMessage message) {

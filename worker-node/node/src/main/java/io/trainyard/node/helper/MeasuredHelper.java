@@ -1,13 +1,11 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.SharePlanner.Pace;
 import io.trainyard.engine.train.parallel.StepTime;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +37,7 @@ final class MeasuredHelper {
   private @Nullable Task task;
   private double obsoleteSteps;
   private long number;
-  private @Nullable Result result;
+  private @Nullable HelperResult result;
 
   /**
    * A share that the helper learns.
@@ -48,16 +46,6 @@ final class MeasuredHelper {
    * @param trial whether it only measures the helper, so that nobody waits for it
    */
   record Task(Round round, int share, double steps, boolean trial, long sent) {}
-
-  @SuppressWarnings("ArrayRecordComponent")
-  record Result(double[] losses, QuantizedChange change) {
-    /** The limits are wide, because a small share is noisy. NaN fails each comparison. */
-    boolean isPlausibleBeside(AdaptiveWorkers.OwnShare own) {
-      return change.bytes().length == QuantizedChange.bytesFor(own.start().length())
-          && Arrays.stream(losses).average().orElse(Double.NaN) <= 3 * own.meanLoss() + 0.3
-          && change.norm() <= 10 * own.distance();
-    }
-  }
 
   MeasuredHelper(String worker, long now) {
     this.worker = worker;
@@ -103,7 +91,8 @@ final class MeasuredHelper {
     } else {
       // The estimate falls until the owner has to wait, and thereby learns the exact time.
       link += 0.3 * (Math.max(least, Math.min(most, 0.9 * link)) - link);
-      result = new Result(answer.losses(), new QuantizedChange(change));
+      double relativeSize = done.round().fraction(done.share()) / done.round().fraction(0);
+      result = new HelperResult(answer.metrics(), new QuantizedChange(change), relativeSize);
     }
     step.add(done.steps(), answer.nanos());
     task = null;
@@ -117,8 +106,8 @@ final class MeasuredHelper {
     return Optional.ofNullable(task);
   }
 
-  Optional<Result> takeResult() {
-    Optional<Result> taken = Optional.ofNullable(result);
+  Optional<HelperResult> takeResult() {
+    Optional<HelperResult> taken = Optional.ofNullable(result);
     result = null;
     return taken;
   }
@@ -151,9 +140,10 @@ final class MeasuredHelper {
     return task != null && link < GRACE;
   }
 
+  /** Trials leave a slow link time for other messages. One that met an outage says little. */
   boolean needsTrial(long now) {
-    return task == null
-        && (!isMeasured() || now - lastAnswer > Math.max(BETWEEN_TRIALS, Math.round(link)));
+    long pause = Math.max(BETWEEN_TRIALS, Math.min(Math.round(link), PROBATION));
+    return task == null && (!isMeasured() || now - lastAnswer > pause);
   }
 
   Pace pace() {

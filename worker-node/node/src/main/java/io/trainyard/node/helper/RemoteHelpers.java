@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.helper.ledger.WorkerContributions;
 import io.trainyard.store.cache.WorkerExchange;
@@ -39,7 +40,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   private final HelperAvailability roster;
   private final WorkerContributions statistics = new WorkerContributions();
   private final Map<Integer, String> learners = new HashMap<>();
-  private final Map<Integer, double[]> answers = new HashMap<>();
+  private final Map<Integer, ShareMetrics> answers = new HashMap<>();
   private long round;
   private long nextCheck;
 
@@ -102,7 +103,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   }
 
   @Override
-  public Optional<double[]> awaitResult(
+  public Optional<ShareMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
     String helper = learners.getOrDefault(share, ledger.owner());
     if (awaitAnswer(share, patience, stopped) && connection.fetchResult(round, share, parameters)) {
@@ -150,7 +151,7 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
     } else if (message instanceof HelperMessage.Learned learned) {
       roster.seen(learned.worker(), /* ready= */ true, now);
       if (learned.round() == round) {
-        answers.putIfAbsent(learned.share(), learned.losses());
+        answers.putIfAbsent(learned.share(), learned.metrics());
       } else {
         connection.discardResult(learned.round(), learned.share());
       }

@@ -5,6 +5,7 @@ import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.QuantizedChange;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,12 +45,12 @@ final class ShareHelp {
     if (!fetchStart(job, training.network())) {
       return;
     }
-    Optional<double[]> losses = training.learner().learn(job.round(), job.share(), stopped);
-    if (losses.isPresent()) {
+    Optional<ShareMetrics> metrics = training.learner().learn(job.round(), job.share(), stopped);
+    if (metrics.isPresent()) {
       storeResult(job, training.network().liveState());
       exchange.push(
           keys.owner(),
-          new HelperMessage.Learned(workerId, job.number(), job.share(), losses.get()).encode());
+          new HelperMessage.Learned(workerId, job.number(), job.share(), metrics.get()).encode());
     }
   }
 
@@ -74,7 +75,7 @@ final class ShareHelp {
     training
         .learner()
         .learn(job.round(), job.share(), stopped)
-        .ifPresent(losses -> sendChange(start, losses, nanoTime.getAsLong() - from));
+        .ifPresent(metrics -> sendChange(start, metrics, nanoTime.getAsLong() - from));
   }
 
   /** Replaces the parameters, so no share can follow. */
@@ -93,10 +94,10 @@ final class ShareHelp {
     }
   }
 
-  private void sendChange(FloatArray start, double[] losses, long nanos) {
+  private void sendChange(FloatArray start, ShareMetrics metrics, long nanos) {
     FloatArray learned = training.network().liveState().parameters();
     QuantizedChange change = QuantizedChange.between(start, learned);
-    new Parcel(new HelperMessage.Changed(workerId, lastNumber, losses, nanos), change.bytes())
+    new Parcel(new HelperMessage.Changed(workerId, lastNumber, metrics, nanos), change.bytes())
         .send(exchange, keys.owner());
     // What the rounding has lost stays in the network, and so goes out with the next change.
     change.subtractFrom(learned);

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Whole trainings of a small network with a helper, in simulated time. Most are long tests, whose
@@ -45,11 +44,12 @@ class AdaptiveHelpersTest {
   private static final double SECONDS_ALONE = ITEMS * EPOCHS * (SimulatedLaptop.ITEM_NANOS / 1e9);
   private static final Hyperparameters SETTINGS =
       new Hyperparameters(EPOCHS, 64, 0.01, 5, Map.of("units", List.of(16)));
-  private static final SplitData TRAINING = HelperIT.items(ITEMS, 1);
 
+  private SplitData training = HelperIT.items(ITEMS, 1);
+  private SplitData held = HelperIT.items(500, 2);
   private ItemShape shape = ItemShape.of(12);
   private Hyperparameters settings = SETTINGS;
-  private SimulatedLaptop laptop = new SimulatedLaptop(job(TRAINING));
+  private SimulatedLaptop laptop = new SimulatedLaptop(job(training));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
   private HelperAnswers answers = answersOfLaptop();
@@ -101,16 +101,59 @@ class AdaptiveHelpersTest {
   }
 
   @Tag("long")
+  @Test
+  void aHealthyHelperHelpsToTheEndWhileTheLossGoesToZero() throws IOException {
+    training = separable(1_280, 1);
+    held = separable(500, 2);
+    use(shape, 0.01);
+    settings = settings.withEpochs(200);
+
+    // After the outage, the laptop has fresh moments, so its steps are far larger than the owner's.
+    TrainingOutcome.Finished end = train(epoch -> laptop.away = epoch == 150);
+
+    assertThat(end.trainLoss()).isLessThan(0.001);
+    assertThat(end.workers()).extracting(WorkerCountChange::workers).containsExactly(2, 1, 2);
+    assertThat(log).singleElement().asString().endsWith("did not arrive in time");
+  }
+
+  @Tag("long")
+  @Test
+  void theLaptopIsBackSoonAfterEachOfTenOutages() throws IOException {
+    settings = settings.withEpochs(100);
+    List<Long> ownAtEpochEnd = new ArrayList<>();
+
+    // Alone, three epochs take 19 s. Of each nine, the laptop is away for the last three.
+    train(
+        epoch -> {
+          ownAtEpochEnd.add(ownItems);
+          laptop.away = epoch % 9 >= 6;
+        });
+
+    for (int back = 9; back <= 90; back += 9) {
+      long inThirdEpoch = ownAtEpochEnd.get(back + 2) - ownAtEpochEnd.get(back + 1);
+      assertThat(inThirdEpoch).as("after epoch %s", back).isLessThan(ITEMS * 2 / 3);
+    }
+    assertThat(log)
+        .hasSizeGreaterThanOrEqualTo(10)
+        .allMatch(line -> line.endsWith("did not arrive in time"));
+  }
+
+  @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"NaN", "huge", "cut", "loss"})
-  void theOwnerLearnsEachItemOfAWrongResultItself(String fault) throws IOException {
+  @CsvSource({
+    "NaN, its result contained NaN",
+    "huge, its result changed the parameters",
+    "cut, its result arrived incomplete",
+    "loss, its training loss was far above"
+  })
+  void theOwnerLearnsEachItemOfAWrongResultItself(String fault, String why) throws IOException {
     laptop.damage = parcel -> damaged(parcel, fault);
 
     train(epoch -> {});
 
     assertThat(ownItems).isEqualTo(ITEMS * EPOCHS);
-    assertThat(log)
-        .containsExactly("laptop does not help: its results were missing, late or wrong");
+    assertThat(log).singleElement().asString().startsWith("laptop does not help: " + why);
+    assertThat(ledger.computers().get(1).released()).isEqualTo("UNRELIABLE");
   }
 
   @Tag("long")
@@ -119,7 +162,7 @@ class AdaptiveHelpersTest {
     Network network = train(epoch -> {}).network();
 
     Batch all = network.newBatch(ITEMS);
-    try (ItemStream items = TRAINING.inOrder()) {
+    try (ItemStream items = training.inOrder()) {
       items.next(all);
     }
     FloatBuffer ofHelper = FloatBuffer.allocate(3 * ITEMS);
@@ -164,15 +207,20 @@ class AdaptiveHelpersTest {
     assertThat((double) ownSteps / iterations).as("no half batches").isLessThan(1.05);
   }
 
+  /** The classes are far apart, so the loss goes to zero. */
+  private static SplitData separable(int count, long seed) {
+    return HelperIT.items(count, seed, first -> first * 3 / 256 * 127);
+  }
+
   private void use(ItemShape itemShape, double learningRate) {
     shape = itemShape;
     settings = SETTINGS.withLearningRate(learningRate);
-    laptop = new SimulatedLaptop(job(TRAINING));
+    laptop = new SimulatedLaptop(job(training));
     answers = answersOfLaptop();
   }
 
   private HelperAnswers answersOfLaptop() {
-    TrainingJob job = job(TRAINING);
+    TrainingJob job = job(training);
     return new HelperAnswers(
         laptop, SimulatedLaptop.KEYS, job, HelperAnswers.Wanted.of(job), laptop.clock::get);
   }
@@ -181,7 +229,7 @@ class AdaptiveHelpersTest {
     switch (fault) {
       case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
       case "huge" -> ByteBuffer.wrap(parcel.payload()).putFloat(100);
-      case "loss" -> Arrays.fill(((HelperMessage.Changed) parcel.message()).losses(), 50);
+      case "loss" -> Arrays.fill(((HelperMessage.Changed) parcel.message()).metrics().losses(), 50);
       default -> {
         return new Parcel(parcel.message(), Arrays.copyOf(parcel.payload(), 36));
       }
@@ -193,7 +241,7 @@ class AdaptiveHelpersTest {
     TrainingJob job =
         job(
             new SimulatedLaptop.Timed(
-                TRAINING,
+                training,
                 count -> {
                   ownSteps++;
                   ownItems += count;
@@ -220,7 +268,7 @@ class AdaptiveHelpersTest {
           (TrainingOutcome.Finished)
               new Trainer(laptop.clock::get)
                   .train(job, listener, () -> false, SteeringSource.none(), helpers);
-      assertThat(end.iteration()).isEqualTo(EPOCHS * job.iterationsPerEpoch());
+      assertThat(end.iteration()).isEqualTo(settings.epochs() * job.iterationsPerEpoch());
       assertThat(end.test().score().value()).isGreaterThan(0.95);
       return end;
     }
@@ -230,9 +278,8 @@ class AdaptiveHelpersTest {
     return laptop.clock.get() / 1e9;
   }
 
-  private TrainingJob job(SplitData training) {
-    SplitData held = HelperIT.items(500, 2);
+  private TrainingJob job(SplitData items) {
     return TrainingJob.of(
-        NetworkLayout.of(ModelType.MLP, shape, 3, settings), settings, training, held, held);
+        NetworkLayout.of(ModelType.MLP, shape, 3, settings), settings, items, held, held);
   }
 }

@@ -7,11 +7,18 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +45,45 @@ class CurrentHelpTest {
     }
 
     assertThat(offeredAtSecond).containsExactly(0L, second);
+  }
+
+  @Test
+  void aWorkerThatHasTheDatasetButGetsNoShareDoesNotCountAsHelping() {
+    InMemoryExchange redis = new InMemoryExchange();
+    redis.push(SimulatedLaptop.KEYS.helper("worker-2"), new HelperMessage.Prepare(0).encode());
+    CompletableFuture<Boolean> loaded = new CompletableFuture<>();
+    HelperTraining training = smallTraining();
+    HelperTraining.Loader loader =
+        (run, window, stopped) -> {
+          loaded.complete(stopped.getAsBoolean());
+          return training;
+        };
+    CurrentHelp help =
+        new CurrentHelp(
+            run -> new HelperSession(run, "worker-2", redis, loader, stop -> false, clock::get),
+            session -> new Thread(session).start(),
+            clock::get);
+    try {
+      help.choose(current -> Optional.of(RUN));
+      loaded.join();
+      assertThat(help.helpedRun()).contains("run");
+
+      clock.set(Duration.ofSeconds(11).toNanos());
+
+      assertThat(help.helpedRun()).isEmpty();
+    } finally {
+      help.end();
+    }
+  }
+
+  private HelperTraining smallTraining() {
+    Hyperparameters settings = RUN.spec().hyperparameters();
+    Network network =
+        Network.initialise(
+            NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings), settings);
+    WorkerShareLearner learner =
+        new WorkerShareLearner(network, HelperIT.items(8, 1), settings, new PhaseTimer(clock::get));
+    return new HelperTraining(network, learner, learner::answer, network::release);
   }
 
   private HelperSession failing(ErrorCode failure) {

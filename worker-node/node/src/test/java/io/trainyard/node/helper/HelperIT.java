@@ -38,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -174,11 +175,17 @@ class HelperIT {
 
   /** Items of 12 random bytes, whose class is the size of the first one. */
   static InMemorySplitData items(int count, long seed) {
+    return items(count, seed, first -> first);
+  }
+
+  /** The first input, from 0 to 255, determines the class. */
+  static InMemorySplitData items(int count, long seed, IntUnaryOperator firstInput) {
     Random random = new Random(seed);
     ByteBuffer raw = ByteBuffer.allocate(count * (Short.BYTES + INPUTS));
     byte[] item = new byte[INPUTS];
     for (int i = 0; i < count; i++) {
       random.nextBytes(item);
+      item[0] = (byte) firstInput.applyAsInt(item[0] & 0xFF);
       raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
     }
     ChunkCodec codec =

@@ -6,6 +6,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.time.Duration;
 import java.util.Collections;
@@ -77,12 +78,13 @@ class RemoteHelpersTest {
     double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
     AveragedNumbers result = new AveragedNumbers(NETWORK);
     KEYS.result(1, 1, result.length()).store(exchange, result::get);
-    tell(new HelperMessage.Learned("worker-2", 1, 1, losses));
+    tell(new HelperMessage.Learned("worker-2", 1, 1, ShareMetrics.ofLosses(losses)));
 
     assertThat(
             helpers
                 .awaitResult(1, PATIENCE, () -> false, (first, block, length) -> {})
-                .orElseThrow())
+                .orElseThrow()
+                .losses())
         .isEqualTo(losses);
   }
 
@@ -115,7 +117,7 @@ class RemoteHelpersTest {
     FloatArray result = FloatArray.allocate(3);
     return helpers
         .awaitResult(share, PATIENCE, () -> false, result::put)
-        .map(losses -> result.toArray()[0]);
+        .map(metrics -> result.toArray()[0]);
   }
 
   private void tell(HelperMessage message) {
@@ -127,6 +129,7 @@ class RemoteHelpersTest {
         new AveragedNumbers(
             new NetworkState(FloatArray.of(new float[] {parameter, 0}), NETWORK.updater(), 0, 0));
     KEYS.result(round, share, result.length()).store(exchange, result::get);
-    tell(new HelperMessage.Learned("worker-2", round, share, new double[10]));
+    tell(
+        new HelperMessage.Learned("worker-2", round, share, ShareMetrics.ofLosses(new double[10])));
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,7 +96,7 @@ final class SimulatedRounds {
           }
 
           @Override
-          public Optional<double[]> awaitResult(
+          public Optional<ShareMetrics> awaitResult(
               int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
             return Optional.empty();
           }

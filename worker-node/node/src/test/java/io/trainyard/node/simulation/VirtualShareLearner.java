@@ -2,6 +2,7 @@ package io.trainyard.node.simulation;
 
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShareLearner;
+import io.trainyard.engine.train.parallel.ShareMetrics;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ final class VirtualShareLearner implements ShareLearner {
   }
 
   @Override
-  public Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) {
+  public Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped) {
     for (int i = 0; i < round.iterations(); i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
@@ -31,7 +32,7 @@ final class VirtualShareLearner implements ShareLearner {
       network.setLearningRate(round.learningRates().get(i));
       network.learn(round, share);
     }
-    return Optional.of(new double[round.iterations()]);
+    return Optional.of(ShareMetrics.ofLosses(new double[round.iterations()]));
   }
 
   @Override

@@ -135,15 +135,17 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private void send(
       int bytes, Function<RedisAsyncCommands<String, byte[]>, RedisFuture<?>> command) {
     StatefulRedisConnection<String, byte[]> used = connection();
+    // First, because on a busy computer the answer can be there before this thread goes on.
+    link.began();
     try {
       RedisFuture<?> sent = command.apply(used.async());
-      link.began();
       sent.whenComplete(
           (answer, failure) -> {
             link.ended(failure == null ? bytes : 0);
             dropIfTimedOut(used, failure);
           });
     } catch (RedisException e) {
+      link.ended(0);
       throw new ExchangeException(e.getMessage(), e);
     }
   }

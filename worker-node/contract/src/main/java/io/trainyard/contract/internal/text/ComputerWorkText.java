@@ -16,8 +16,10 @@ public record ComputerWorkText(Sentences sentences) {
             : saved < 120
                 ? sentences.get("computer.savedSeconds", percent, saved)
                 : sentences.get("computer.savedMinutes", percent, Math.round(saved / 60.0));
+    double megabits = Objects.requireNonNullElse(work.linkMegabits(), 0.0);
     return sentences
-        .find("computer." + work.released(), Objects.requireNonNullElse(work.linkMegabits(), 0.0))
+        .find("computer." + work.failure())
+        .or(() -> sentences.find("computer." + work.released(), megabits))
         .map(
             why ->
                 percent == 0

@@ -197,8 +197,8 @@ public final class FoldLearner {
     }
 
     @Override
-    public void batchLearned(LearnedBatch batch, @Nullable Score score) {
-      steps.add(new FoldResult.Step(batch.items(), batch.loss(), Score.accuracyOf(score)));
+    public void batchLearned(LearnedBatch batch) {
+      steps.add(new FoldResult.Step(batch.items(), batch.loss(), Score.accuracyOf(batch.score())));
     }
 
     @Override

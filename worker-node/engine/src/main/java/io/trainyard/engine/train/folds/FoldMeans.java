@@ -19,12 +19,12 @@ record FoldMeans(FoldLearner learner, FoldJob.Segment segment, List<FoldResult.R
     List<FoldResult.Step> steps = stepsAt(position);
     int items = steps.stream().mapToInt(FoldResult.Step::items).sum();
     double loss = steps.stream().mapToDouble(step -> step.loss() * step.items()).sum();
-    return new LearnedBatch(items, loss / items);
+    return new LearnedBatch(items, loss / items, meanAccuracy(steps));
   }
 
-  @Nullable Score scoreAt(long position) {
+  private static @Nullable Score meanAccuracy(List<FoldResult.Step> steps) {
     OptionalDouble mean =
-        stepsAt(position).stream()
+        steps.stream()
             .flatMap(step -> Stream.ofNullable(step.accuracy()))
             .mapToDouble(Double::doubleValue)
             .average();

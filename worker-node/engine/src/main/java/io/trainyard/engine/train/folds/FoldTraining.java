@@ -208,8 +208,8 @@ public final class FoldTraining implements RunningTraining {
     curve.startAt(0);
     curve.roundEnded(batches, seconds);
     int epochs = 0;
-    for (int i = 0; i < batches.size(); i++) {
-      tally.count(batches.get(i), means.scoreAt(from + i));
+    for (LearnedBatch batch : batches) {
+      tally.count(batch);
       epochSeconds += seconds / batches.size();
       if (tally.iterationsLeftInEpoch() == 0) {
         tally.endEpoch(Optional.of(means.validation(epochs++)), epochSeconds);

@@ -24,7 +24,7 @@ public interface HelperWorkers {
         }
 
         @Override
-        public Optional<double[]> awaitResult(
+        public Optional<ShareMetrics> awaitResult(
             int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
           return Optional.empty();
         }
@@ -51,10 +51,10 @@ public interface HelperWorkers {
    *
    * @param stopped asked at least once a second; if true, the waiting ends
    * @param parameters receives those after the share's last iteration, in order
-   * @return the loss of each iteration; empty if the result is late or incomplete, in which case
-   *     the first parameters may have been passed on
+   * @return empty if the result is late or incomplete, in which case the first parameters may have
+   *     been passed on
    */
-  Optional<double[]> awaitResult(
+  Optional<ShareMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters);
 
   /** Called after each round with several shares. */

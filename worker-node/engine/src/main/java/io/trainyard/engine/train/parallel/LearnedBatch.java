@@ -1,8 +1,41 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A batch that the network has learned.
  *
  * @param loss its mean cross-entropy before the step
+ * @param score before the step; null if it was not measured
  */
-public record LearnedBatch(int items, double loss) {}
+public record LearnedBatch(int items, double loss, @Nullable Score score) {
+  /**
+   * Weights the metrics of the shares by their items. One share would not do for all: a worker with
+   * a few items of each batch has noisy gradients, and so a worse network than the others.
+   */
+  static LearnedBatch ofShares(Round round, int iteration, int items, List<ShareMetrics> shares) {
+    if (shares.size() == 1) {
+      ShareMetrics whole = shares.get(0);
+      return new LearnedBatch(items, whole.losses()[iteration], whole.scoreAt(iteration));
+    }
+    double lossSum = 0;
+    double scoreSum = 0;
+    int scoredItems = 0;
+    ScoreMetric metric = null;
+    for (int share = 0; share < shares.size(); share++) {
+      int count = round.shareStart(items, share + 1) - round.shareStart(items, share);
+      lossSum += shares.get(share).losses()[iteration] * count;
+      Score score = shares.get(share).scoreAt(iteration);
+      if (score != null && count > 0) {
+        metric = score.metric();
+        scoreSum += score.value() * count;
+        scoredItems += count;
+      }
+    }
+    return new LearnedBatch(
+        items, lossSum / items, metric == null ? null : metric.of(scoreSum / scoredItems));
+  }
+}

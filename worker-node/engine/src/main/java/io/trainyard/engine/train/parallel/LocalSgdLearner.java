@@ -7,12 +7,12 @@ import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,11 +80,11 @@ public final class LocalSgdLearner implements AutoCloseable {
   private Optional<List<LearnedBatch>> learnAlone(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    Optional<double[]> losses = learner.learn(round, 0, stopped);
-    if (losses.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
+    Optional<ShareMetrics> metrics = learner.learn(round, 0, stopped);
+    if (metrics.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
       adaptive.learnedAlone(ticker.getAsLong() - started, learner.typicalStepNanos());
     }
-    return losses.map(learned -> batches(round, List.of(learned)));
+    return metrics.map(learned -> batches(round, List.of(learned)));
   }
 
   private Optional<List<LearnedBatch>> learnShares(
@@ -111,7 +111,7 @@ public final class LocalSgdLearner implements AutoCloseable {
     timer.add(TrainingPhase.TRAIN, times.exchangeNanos());
     helpers.roundDone(times);
     return Optional.of(
-        Stream.concat(batches(round, shared.losses()).stream(), shared.furtherBatches().stream())
+        Stream.concat(batches(round, shared.metrics()).stream(), shared.furtherBatches().stream())
             .toList());
   }
 
@@ -147,19 +147,9 @@ public final class LocalSgdLearner implements AutoCloseable {
     }
   }
 
-  private List<LearnedBatch> batches(Round round, List<double[]> lossesOfShares) {
-    List<LearnedBatch> batches = new ArrayList<>();
-    for (int i = 0; i < round.iterations(); i++) {
-      int items = learner.itemsOf(round, i);
-      double sum = 0;
-      for (int share = 0; share < round.shares(); share++) {
-        int from = round.shareStart(items, share);
-        int to = round.shareStart(items, share + 1);
-        sum += lossesOfShares.get(share)[i] * (to - from);
-      }
-      batches.add(
-          new LearnedBatch(items, round.shares() == 1 ? lossesOfShares.get(0)[i] : sum / items));
-    }
-    return batches;
+  private List<LearnedBatch> batches(Round round, List<ShareMetrics> shares) {
+    return IntStream.range(0, round.iterations())
+        .mapToObj(i -> LearnedBatch.ofShares(round, i, learner.itemsOf(round, i), shares))
+        .toList();
   }
 }

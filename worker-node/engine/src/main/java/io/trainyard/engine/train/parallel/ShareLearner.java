@@ -11,9 +11,9 @@ public interface ShareLearner {
    * it.
    *
    * @param stopped called before each step except the first, and while items are skipped
-   * @return the loss of each iteration; empty if the learning was stopped within the round
+   * @return empty if the learning was stopped within the round
    */
-  Optional<double[]> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
+  Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
 
   /** The median time of an iteration of the last share, which other processes hardly change. */
   long typicalStepNanos();

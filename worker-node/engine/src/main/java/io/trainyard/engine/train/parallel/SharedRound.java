@@ -7,7 +7,6 @@ import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,7 @@ final class SharedRound {
   private final HelperWorkers helpers;
   private final BooleanSupplier stopped;
   private final LongSupplier ticker;
-  private final double[][] losses;
+  private final ShareMetrics[] metrics;
   private final List<LearnedBatch> further = new ArrayList<>();
   private long furtherNanos;
   private int learnedLast = NONE;
@@ -49,7 +48,7 @@ final class SharedRound {
     this.helpers = helpers;
     this.stopped = stopped;
     this.ticker = ticker;
-    this.losses = new double[round.shares()][0];
+    this.metrics = new ShareMetrics[round.shares()];
   }
 
   /**
@@ -76,8 +75,8 @@ final class SharedRound {
     return complete;
   }
 
-  List<double[]> losses() {
-    return List.of(losses);
+  List<ShareMetrics> metrics() {
+    return List.of(metrics);
   }
 
   List<LearnedBatch> furtherBatches() {
@@ -99,7 +98,7 @@ final class SharedRound {
         new AdaptiveWorkers.OwnShare(
             start,
             start.distanceTo(owner.network().liveState().parameters()),
-            Arrays.stream(losses[0]).average().orElseThrow(),
+            metrics[0].meanLoss(),
             learningNanos,
             owner.learner().typicalStepNanos()));
     return true;
@@ -124,14 +123,16 @@ final class SharedRound {
 
   private boolean learnFurther(AdaptiveWorkers adaptive, Round batch) throws IOException {
     long from = ticker.getAsLong() - suspendedNanos;
-    Optional<double[]> loss = owner.learner().learn(batch, 0, this::isStopped);
-    if (loss.isPresent()) {
+    Optional<ShareMetrics> learned = owner.learner().learn(batch, 0, this::isStopped);
+    if (learned.isPresent()) {
       long nanos = ticker.getAsLong() - suspendedNanos - from;
       furtherNanos += nanos;
-      further.add(new LearnedBatch(owner.learner().itemsOf(batch, 0), loss.get()[0]));
+      further.add(
+          LearnedBatch.ofShares(
+              batch, 0, owner.learner().itemsOf(batch, 0), List.of(learned.get())));
       adaptive.learnedAlone(nanos, owner.learner().typicalStepNanos());
     }
-    return loss.isPresent();
+    return learned.isPresent();
   }
 
   /**
@@ -166,10 +167,10 @@ final class SharedRound {
     for (int share = taken; share > 0; share--) {
       Duration patience = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
       owner.mean().startShare(round.fraction(share));
-      Optional<double[]> result =
+      Optional<ShareMetrics> result =
           helpers.awaitResult(share, patience, this::isStopped, owner.mean());
       if (result.isPresent()) {
-        losses[share] = result.get();
+        metrics[share] = result.get();
       } else if (isStopped() || !learnHere(share)) {
         return false;
       }
@@ -184,11 +185,11 @@ final class SharedRound {
     }
     learnedLast = share;
     long from = ticker.getAsLong() - suspendedNanos;
-    Optional<double[]> learned = owner.learner().learn(round, share, this::isStopped);
+    Optional<ShareMetrics> learned = owner.learner().learn(round, share, this::isStopped);
     long nanos = ticker.getAsLong() - suspendedNanos - from;
     learningNanos += nanos;
     longestShareNanos = Math.max(longestShareNanos, nanos);
-    learned.ifPresent(result -> losses[share] = result);
+    learned.ifPresent(result -> metrics[share] = result);
     return learned.isPresent();
   }
 

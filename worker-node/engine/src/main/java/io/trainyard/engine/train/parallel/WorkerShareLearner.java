@@ -37,9 +37,6 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private final @Nullable PictureAugmenter augmenter;
   private @Nullable ItemStream stream;
 
-  /** A ring with room for a round and the batches that follow it. */
-  private final @Nullable Score[] scores = new Score[2 * SharePlanner.LONGEST_MERGED];
-
   private double[] stepSeconds = {0};
   private int epoch;
   private long position;
@@ -71,7 +68,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   }
 
   @Override
-  public Optional<double[]> learn(Round round, int share, BooleanSupplier stopped)
+  public Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped)
       throws IOException {
     if (!weighClasses(stopped)) {
       return Optional.empty();
@@ -84,9 +81,10 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     return learnSteps(round, ShareStep.of(round, share, batchSize, training.items()), stopped);
   }
 
-  private Optional<double[]> learnSteps(Round round, List<ShareStep> steps, BooleanSupplier stopped)
-      throws IOException {
-    double[] losses = new double[round.iterations()];
+  private Optional<ShareMetrics> learnSteps(
+      Round round, List<ShareStep> steps, BooleanSupplier stopped) throws IOException {
+    ShareMetrics metrics = ShareMetrics.ofLosses(new double[round.iterations()]);
+    Score score = null;
     stepSeconds = new double[steps.size()];
     for (int i = 0; i < steps.size(); i++) {
       ShareStep step = steps.get(i);
@@ -102,20 +100,22 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
         return Optional.empty();
       }
       double before = busySeconds();
-      Arrays.fill(losses, step.from(), step.to(), learnStep(round, step, items.get()));
-      stepSeconds[i] = (busySeconds() - before) * steps.size() / losses.length;
+      Arrays.fill(metrics.losses(), step.from(), step.to(), learnStep(step, items.get()));
+      score = network.trainingScore();
+      if (score != null) {
+        Arrays.fill(metrics.scores(), step.from(), step.to(), score.value());
+      }
+      stepSeconds[i] = (busySeconds() - before) * steps.size() / round.iterations();
     }
-    return Optional.of(losses);
+    return Optional.of(
+        new ShareMetrics(
+            metrics.losses(), metrics.scores(), score == null ? null : score.metric()));
   }
 
-  private double learnStep(Round round, ShareStep step, ItemStream items) throws IOException {
+  private double learnStep(ShareStep step, ItemStream items) throws IOException {
     Batch part = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    double loss = timer.time(TrainingPhase.TRAIN, () -> network.learn(part, step.parts()));
-    for (int i = step.from(); i < step.to(); i++) {
-      scores[Math.floorMod(round.firstIteration() + i, scores.length)] = network.trainingScore();
-    }
-    return loss;
+    return timer.time(TrainingPhase.TRAIN, () -> network.learn(part, step.parts()));
   }
 
   /**
@@ -161,11 +161,6 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       }
     }
     return Arrays.copyOf(answers.array(), answers.position());
-  }
-
-  /** The network's training score at a recent iteration, which counts within its epoch. */
-  public @Nullable Score scoreAt(long iteration) {
-    return scores[Math.floorMod(iteration, scores.length)];
   }
 
   private double busySeconds() {

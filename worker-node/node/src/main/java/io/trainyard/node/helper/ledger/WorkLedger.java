@@ -22,19 +22,12 @@ public final class WorkLedger {
   private final Map<String, Entry> byWorker = new HashMap<>();
   private final Map<String, Entry> byComputer = new LinkedHashMap<>();
 
-  /** The names are those of {@link ComputerWork#released}. */
-  public enum Release {
-    SLOW_LINK,
-    NO_GAIN,
-    UNRELIABLE
-  }
-
   private static final class Entry {
     final String computer;
     double work;
     @Nullable Double savedSeconds;
     @Nullable Double linkMegabits;
-    @Nullable String released;
+    @Nullable Release released;
 
     Entry(String computer) {
       this.computer = computer;
@@ -80,8 +73,8 @@ public final class WorkLedger {
 
   public void release(String worker, Release why) {
     Entry entry = entry(worker);
-    if (!why.name().equals(entry.released)) {
-      entry.released = why.name();
+    if (why != entry.released) {
+      entry.released = why;
       log.accept(entry.computer + " " + ComputerWorkText.PLAIN.of(view(entry)));
     }
   }
@@ -100,8 +93,11 @@ public final class WorkLedger {
 
   private ComputerWork view(Entry entry) {
     double share = entry.work == 0 ? 0 : entry.work / 1e9 / seconds();
+    Release why = entry.released;
+    String failure = why != null && why.isFailure() ? why.name() : null;
+    String released = why == null ? null : failure == null ? why.name() : "UNRELIABLE";
     return new ComputerWork(
-        entry.computer, share, entry.savedSeconds, entry.linkMegabits, entry.released);
+        entry.computer, share, entry.savedSeconds, entry.linkMegabits, released, failure);
   }
 
   private Entry entry(String worker) {

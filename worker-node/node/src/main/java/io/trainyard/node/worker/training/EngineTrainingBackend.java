@@ -20,8 +20,6 @@ import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.cache.LinkMeter;
 import io.trainyard.store.cache.WorkerExchange;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
@@ -41,7 +39,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private final String device;
   private final Predicate<String> neighbourWorksFor;
   private final WorkMeter work;
-  private volatile long threadId;
+  private final BusyTime busy = new BusyTime(System::nanoTime);
   private final ExecutorService thread = Executors.newSingleThreadExecutor(this::newThread);
   private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
 
@@ -73,21 +71,12 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     this.resources = resources;
     this.device = device(engine);
     LinkMeter link = resources.exchange().link().orElseGet(() -> new LinkMeter(System::nanoTime));
-    this.work = new WorkMeter(this::threadNanos, link, System::nanoTime);
+    this.work = new WorkMeter(busy::nanos, link, System::nanoTime);
     engine.warnings().forEach(LOG::warn);
   }
 
   private Thread newThread(Runnable task) {
-    Thread created = NamedThreads.daemon(TrainingThreads.RUN, task);
-    threadId = created.getId();
-    return created;
-  }
-
-  private long threadNanos() {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    return threadId != 0 && threads.isThreadCpuTimeSupported()
-        ? threads.getThreadCpuTime(threadId)
-        : 0;
+    return busy.watch(NamedThreads.daemon(TrainingThreads.RUN, task));
   }
 
   @Override

@@ -7,16 +7,16 @@ import java.util.function.LongSupplier;
 
 /** Tells how the training thread has spent the time since the last question. Not thread-safe. */
 final class WorkMeter {
-  private final LongSupplier threadNanos;
+  private final LongSupplier busyNanos;
   private final LinkMeter link;
   private final LongSupplier nanoTime;
   private long measuredAt;
   private long computed;
   private long exchanged;
 
-  /** Takes the processor time of that thread, which also works while other threads help it. */
-  WorkMeter(LongSupplier threadNanos, LinkMeter link, LongSupplier nanoTime) {
-    this.threadNanos = threadNanos;
+  /** Takes the {@link BusyTime} of that thread. */
+  WorkMeter(LongSupplier busyNanos, LinkMeter link, LongSupplier nanoTime) {
+    this.busyNanos = busyNanos;
     this.link = link;
     this.nanoTime = nanoTime;
     this.measuredAt = nanoTime.getAsLong();
@@ -25,7 +25,7 @@ final class WorkMeter {
   /** An exchange in the background of computing costs no time, and so does not count. */
   Computer.Work measure() {
     long now = nanoTime.getAsLong();
-    long computing = threadNanos.getAsLong();
+    long computing = busyNanos.getAsLong();
     long exchanging = link.nanos();
     double span = (double) Math.max(1, now - measuredAt);
     double busy = LoadMeter.share((computing - computed) / span);

@@ -1,0 +1,30 @@
+package io.trainyard.engine.train.parallel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.score.ScoreMetric;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LearnedBatchTest {
+  /** The owner has 8 items of each batch of 128. */
+  private static final Round ROUND = new Round(1, 0, List.of(8, 120), List.of(0.001), false);
+
+  @Test
+  void theAccuracyIsThatOfAllSharesByTheirItems() {
+    assertThat(LearnedBatch.ofShares(ROUND, 0, 128, List.of(share(2, 0.5), share(0, 1))))
+        .isEqualTo(new LearnedBatch(128, 0.125, ScoreMetric.ACCURACY.of(124 / 128.0)));
+  }
+
+  @Test
+  void aShareWithoutAScoreCountsOnlyForTheLoss() {
+    ShareMetrics unscored = ShareMetrics.ofLosses(new double[] {0});
+
+    assertThat(LearnedBatch.ofShares(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))
+        .isEqualTo(new LearnedBatch(128, 0.125, ScoreMetric.ACCURACY.of(0.5)));
+  }
+
+  private static ShareMetrics share(double loss, double accuracy) {
+    return new ShareMetrics(new double[] {loss}, new double[] {accuracy}, ScoreMetric.ACCURACY);
+  }
+}
