@@ -1,11 +1,13 @@
 package io.trainyard.client;
 
 import io.trainyard.client.NewDataset.Content;
+import io.trainyard.client.NewDataset.Split;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.IdxFileSet;
 import io.trainyard.contract.internal.sound.SoundNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ public final class DatasetFiles {
   private DatasetFiles() {}
 
   /**
-   * Prepares the upload of a table, a zip file, or a folder of IDX files or pictures.
+   * Prepares the upload of a table, a zip or .npz file, or a folder of IDX files or pictures.
    *
    * @param test a test set of the same format; null for none
    * @throws TrainyardException INVALID_REQUEST with a message for the user
@@ -55,11 +57,11 @@ public final class DatasetFiles {
    * @throws TrainyardException INVALID_REQUEST with a message for the user
    */
   public static List<NewDataset> of(List<Path> given) {
-    List<Path> idx = given.stream().filter(IdxFilePairing::isIdxFile).toList();
+    List<Path> idx = given.stream().filter(DatasetFiles::isIdxFile).toList();
     List<NewDataset> found = new ArrayList<>();
     if (!idx.isEmpty()) {
       Content content =
-          IdxFilePairing.content(idx)
+          paired(idx)
               .orElseThrow(
                   () ->
                       TrainyardException.of(
@@ -95,7 +97,7 @@ public final class DatasetFiles {
   public static String nameOf(Path given) {
     Path last = given.toAbsolutePath().normalize().getFileName();
     String name = last == null ? "dataset" : last.toString();
-    String shorter = FileTypeDetection.withoutEnding(name).replaceFirst("(?i)\\.zip$", "");
+    String shorter = FileTypeDetection.withoutEnding(name).replaceFirst("(?i)\\.(zip|npz)$", "");
     return shorter.isBlank() ? name : shorter;
   }
 
@@ -109,6 +111,13 @@ public final class DatasetFiles {
       return FileTypeDetection.isZippedTable(given)
           ? new Content.Table(given, test)
           : new Content.Pictures(given, test);
+    }
+    if (FileTypeDetection.hasArraysName(name)) {
+      return new Content.Pictures(given, test);
+    }
+    if (FileTypeDetection.isPickle(given)) {
+      throw TrainyardException.of(
+          ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.PICKLE, given.toString()));
     }
     if (FileTypeDetection.hasTableName(name)) {
       return new Content.Table(given, test);
@@ -154,26 +163,38 @@ public final class DatasetFiles {
           "dta",
           "rds",
           "rdata",
-          "pkl",
-          "npy",
-          "npz",
           "mat",
           "db",
           "sqlite" ->
           Optional.of("Save the table as .csv or .xlsx, and add that file.");
+      case "npy" -> Optional.of(CodedReason.of(ReasonCode.SINGLE_ARRAY, name).sentence());
       default -> Optional.empty();
     };
   }
 
-  /** The IDX files of a folder; empty if it has none. */
+  /** The IDX files of a folder; empty if it has none. The master finds those in inner folders. */
   private static Optional<Content> idx(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
-      return IdxFilePairing.content(files.filter(IdxFilePairing::isIdxFile).toList());
+      return paired(files.filter(DatasetFiles::isIdxFile).toList());
     } catch (IOException e) {
       throw new TrainyardException(
               ErrorCode.INVALID_REQUEST, "The folder \"" + folder + "\" cannot be read.", e)
           .withReason(ReasonCode.FILE_UNREADABLE, folder.toString());
     }
+  }
+
+  private static boolean isIdxFile(Path file) {
+    return Files.isRegularFile(file) && IdxFileSet.isIdxName(String.valueOf(file.getFileName()));
+  }
+
+  private static Optional<Content> paired(List<Path> files) {
+    return IdxFileSet.of(
+            files, file -> String.valueOf(file.getFileName()), ErrorCode.INVALID_REQUEST)
+        .map(set -> new Content.Idx(split(set.training()), set.test().map(DatasetFiles::split)));
+  }
+
+  private static Split split(IdxFileSet.Pair<Path> files) {
+    return new Split(files.images(), files.labels());
   }
 
   private static TrainyardException refused(String sentence) {

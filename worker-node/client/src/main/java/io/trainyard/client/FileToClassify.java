@@ -160,6 +160,7 @@ public record FileToClassify(Path path, Kind kind) {
     }
     boolean table =
         FileTypeDetection.hasTableName(name)
+            || FileTypeDetection.hasArraysName(name)
             || (!FileTypeDetection.hasPictureName(name) && FileTypeDetection.isText(file));
     return table ? Kind.TABLE : Kind.PICTURE;
   }

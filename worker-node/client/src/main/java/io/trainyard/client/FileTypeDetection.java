@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.SystemFiles;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Pickles;
 import io.trainyard.contract.internal.sound.SoundNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,19 @@ final class FileTypeDetection {
 
   static boolean hasPictureName(String name) {
     return PICTURE.matcher(name).find();
+  }
+
+  static boolean hasArraysName(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".npz");
+  }
+
+  /** False for a file that cannot be read, so that its use says why. */
+  static boolean isPickle(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return Pickles.matches(file.toString(), in.readNBytes(Pickles.START_BYTES));
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** The name of a table without its ending. */

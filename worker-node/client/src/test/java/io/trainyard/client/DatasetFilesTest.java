@@ -2,6 +2,7 @@ package io.trainyard.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -143,6 +144,33 @@ class DatasetFilesTest {
     assertRefused("cats.tar.gz", "is a compressed file: unpack it");
     assertRefused("survey.sav", "Save the table as .csv or .xlsx");
     assertRefused("cat.heic", "one folder of pictures for each class");
+    assertRefused("x.npy", "x.npy is a single NumPy array");
+    assertRefused("mnist.pkl", "mnist.pkl is a Python pickle");
+    assertRefused("mnist.pkl.gz", "mnist.pkl.gz is a Python pickle");
+  }
+
+  @Test
+  void knowsPicklesByTheirContent() throws IOException {
+    Path batch = Files.write(folder.resolve("data_batch_1"), new byte[] {(byte) 0x80, 2, '}'});
+    Path tensors = zip("training.pt", "archive/data.pkl");
+    Path portuguese = Files.writeString(folder.resolve("frases.pt"), "texto,classe");
+
+    for (Path pickle : List.of(batch, tensors)) {
+      assertThatThrownBy(() -> DatasetFiles.of("a", pickle, null))
+          .hasMessageContaining("is a Python pickle");
+    }
+    assertThat(DatasetFiles.of("a", portuguese, null).content()).isInstanceOf(Content.Table.class);
+  }
+
+  @Test
+  void sendsNumpyFilesToTheMaster() throws IOException {
+    Path npz = zip("digits.npz", "x.npy", "y.npy");
+
+    assertThat(DatasetFiles.of(List.of(npz)))
+        .extracting(NewDataset::name, NewDataset::content)
+        .containsExactly(tuple("digits", new Content.Pictures(npz, Optional.empty())));
+    assertThat(FileToClassify.of(List.of(npz)))
+        .containsExactly(new FileToClassify(npz, FileToClassify.Kind.TABLE));
   }
 
   private void assertRefused(String name, String remedy) throws IOException {

@@ -11,6 +11,8 @@ import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.TagSet;
+import io.trainyard.data.array.DownloadedFolderReader;
+import io.trainyard.data.array.NumpyReader;
 import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
@@ -35,16 +37,19 @@ import org.jspecify.annotations.Nullable;
 public final class DataKinds {
   /**
    * The first reader that recognises an upload reads it. Sounds come first, because any files can
-   * lie beside them. Recordings come before tables, because they can be Parquet files, too. Tables
-   * come before texts, because .txt files can lie beside their parts. Pictures come last, because
-   * their reader says why an archive holds nothing usable.
+   * lie beside them. NumPy files are known by their content, however they were sent. Recordings
+   * come before tables, because they can be Parquet files, too. Tables come before texts, because
+   * .txt files can lie beside their parts. Pictures come last, because their reader says why an
+   * archive holds nothing usable.
    */
   private static final List<DataReader> READERS =
       List.of(
           new SoundFolderReader(DataKinds::readWithoutSounds),
+          new NumpyReader(),
           new RecordingFolderReader(),
           new TableUploadReader(),
           new TextFolderReader(false),
+          new DownloadedFolderReader(),
           new PictureFolderReader());
 
   private DataKinds() {}

@@ -14,7 +14,7 @@ public record DataChooser(PageContext context) {
   private static final List<String> PATTERNS =
       Stream.of(
               "csv", "tsv", "txt", "data", "gz", "xlsx", "ods", "arff", "jsonl", "parquet", "ts",
-              "zip")
+              "zip", "npz")
           .map(ending -> "*." + ending)
           .toList();
 

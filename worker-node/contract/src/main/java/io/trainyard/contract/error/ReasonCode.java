@@ -270,16 +270,14 @@ public enum ReasonCode {
   /** The file for an import is no complete export. */
   NO_EXPORT,
 
-  /** Files are no dataset, because one does not exist or cannot be read (file). */
+  /** This and the next six say why a file is no dataset (file). It may also not exist. */
   FILE_UNREADABLE,
-  /** (file). */
   FILE_EMPTY,
-  /** The file is cut off or damaged (file). */
   FILE_DAMAGED,
-  /** The file has to be unpacked first (file). */
   FILE_PACKED,
-  /** The file is of an unknown kind (file). */
   FILE_UNKNOWN,
+  PICKLE,
+  SINGLE_ARRAY,
   /** The file has something other than a table (file, what it is in English). */
   NO_TABLE,
   /** The table has no rows (file). */

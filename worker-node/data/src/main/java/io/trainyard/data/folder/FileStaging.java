@@ -114,6 +114,11 @@ public final class FileStaging {
             labelKind(), groupColumn, places.tagLabel().map(TagLabel::separator).orElse(null));
   }
 
+  /** For items that come from no archive of files. Call it before the first of them. */
+  public void labelAsNumber(String name) {
+    numberName = name;
+  }
+
   public LabelKind labelKind() {
     return tags != null
         ? LabelKind.TAGS

@@ -2,11 +2,14 @@ package io.trainyard.data.idx;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.picture.DrawingDetection;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
@@ -45,6 +48,19 @@ public final class IdxDatasetReader {
     }
     try (idx) {
       return withHoldOut(idx, folder, limits, holdOut);
+    }
+  }
+
+  /** Refuses the options that need a table, for files that have only pictures and labels. */
+  public static void checkOptions(UploadOptions options, String files) {
+    String group = LabelChoice.of(options).group();
+    if (group != null && !group.equals(UploadOptions.NO_GROUP)) {
+      throw DatasetErrors.invalidOption(
+          "group",
+          "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
+    }
+    if (options.series().wantsSeries()) {
+      throw DatasetErrors.invalidOption("as", files + " cannot be read as recordings.");
     }
   }
 

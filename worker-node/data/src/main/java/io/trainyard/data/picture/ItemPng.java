@@ -6,9 +6,10 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Optional;
 import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /** Converts items back to pictures for display. */
 final class ItemPng {
@@ -32,9 +33,16 @@ final class ItemPng {
       int columns = Math.max(1, pixels.columns() * maxSide / longer);
       pixels = PictureScaling.resize(new PictureSize(rows, columns), pixels);
     }
+    return Optional.of(encode(pixels));
+  }
+
+  static byte[] encode(RgbPixels pixels) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ImageIO.write(image(pixels), "png", out);
-    return Optional.of(out.toByteArray());
+    // By default, ImageIO would create a temporary file for each picture.
+    try (ImageOutputStream png = new MemoryCacheImageOutputStream(out)) {
+      ImageIO.write(image(pixels), "png", png);
+    }
+    return out.toByteArray();
   }
 
   private static RgbPixels pixels(ItemShape shape, ByteBuffer item) {
@@ -50,11 +58,9 @@ final class ItemPng {
   }
 
   private static BufferedImage image(RgbPixels pixels) {
-    int[] samples = new int[pixels.rgb().length];
-    Arrays.setAll(samples, i -> pixels.rgb()[i] & 0xFF);
     BufferedImage image =
-        new BufferedImage(pixels.columns(), pixels.rows(), BufferedImage.TYPE_INT_RGB);
-    image.getRaster().setPixels(0, 0, pixels.columns(), pixels.rows(), samples);
+        new BufferedImage(pixels.columns(), pixels.rows(), BufferedImage.TYPE_3BYTE_BGR);
+    image.getRaster().setDataElements(0, 0, pixels.columns(), pixels.rows(), pixels.rgb());
     return image;
   }
 }

@@ -6,6 +6,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.array.NewArrays;
+import io.trainyard.data.array.NpzFile;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.NewFiles;
 import io.trainyard.data.item.ItemContent;
@@ -46,6 +48,9 @@ record PictureItemPreparer(
   @Override
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
+    if (NpzFile.matches(file)) {
+      return NewArrays.read(file, shape, this, sink);
+    }
     List<String> notes = NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink);
     if (notes.isEmpty()) {
       throw noTable();

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.copies.PictureSketcher;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.IndexedItems;
@@ -72,6 +73,13 @@ final class PictureStaging {
     return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
   }
 
+  /** The same for so many pictures of one size. */
+  void prepareFor(PictureSize own, int pictures) {
+    if (size == null) {
+      size = ItemSizeChoice.choose(List.of(own), pictures);
+    }
+  }
+
   PicturePreparation preparation() {
     return new PicturePreparation(FIT, white);
   }
@@ -105,15 +113,17 @@ final class PictureStaging {
   }
 
   void add(PictureArchive.Picture picture, Optional<Fitted> fitted) throws IOException {
-    if (fitted.isEmpty()) {
-      return;
+    if (fitted.isPresent()) {
+      add(picture.place(), ItemOrigin.ofFile(picture.path().whole()), fitted.get());
     }
-    Fitted item = fitted.get();
+  }
+
+  void add(SplitAndClass place, ItemOrigin origin, Fitted item) throws IOException {
     size = item.size();
     scaled += item.scaled() ? 1 : 0;
     coloured |= item.coloured();
     lightOnDark &= item.lightOnDark();
-    files.add(picture.place(), item.pixels(), ItemOrigin.ofFile(picture.path().whole()));
+    files.add(place, item.pixels(), origin);
   }
 
   void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {

@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.DataKinds;
-import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
 import io.trainyard.data.kind.Upload;
@@ -61,15 +60,7 @@ public record UploadParser(FreeDiskCheck disk) {
       throws IOException {
     StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     if (content instanceof Content.Idx idx) {
-      String group = LabelChoice.of(options).group();
-      if (group != null && !group.equals(UploadOptions.NO_GROUP)) {
-        throw DatasetErrors.invalidOption(
-            "group",
-            "Only a table can be split by groups. Choose the test items yourself, and add them as the test set.");
-      }
-      if (options.series().wantsSeries()) {
-        throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");
-      }
+      IdxDatasetReader.checkOptions(options, "IDX files");
       IdxFilePaths files =
           new IdxFilePaths(
               idx.trainImages(), idx.trainLabels(), idx.testImages(), idx.testLabels(), idx.name());

@@ -23,7 +23,8 @@ multipart/form-data:
         description: >-
           A zip file of pictures: in one folder for each class, or with a table or file names that
           give the classes, numbers or tags. Or a zip file of .txt files, in a folder for each class.
-          Or a zip file of sound files, arranged like pictures.
+          Or a zip file of sound files, arranged like pictures. Or a zip file of IDX files, or a
+          NumPy file (.npz) with arrays of pictures and labels.
       testPictures:
         type: string
         contentMediaType: application/octet-stream
