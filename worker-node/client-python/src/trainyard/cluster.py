@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 
-from . import changes, frames, local, uploads
+from . import arrays, changes, frames, local, uploads
 from .errors import RunFailedError, TrainyardError
 from .model import Model
 from .rest import Json, Rest, camel_case, path
@@ -61,9 +61,12 @@ class Cluster:
         self._rest.close()
 
     def train(
-        self, data: uploads.Given | None = None, *, progress: bool = True, **settings: Any
+        self, data: arrays.Trainable | None = None, *, progress: bool = True, **settings: Any
     ) -> Model:
         """Trains on a frame, a file, a folder, or the stored `dataset`, and returns the model.
+
+        An array of pictures or rows, or a list of Pillow images, takes its labels as `label=y`,
+        and test data as `test=(x_test, y_test)`.
 
         The settings are the options of `trainyard train`, such as `label="price"`,
         `learning_rate=0.01` or `units=[64, 32]`. Without `model="mlp"`, `"cnn"` or `"lstm"`, the
@@ -84,12 +87,12 @@ class Cluster:
             request["dataset"] = used
         return self._submit(model, request).wait(progress=progress)
 
-    def submit(self, data: uploads.Given | None = None, **settings: Any) -> Run:
+    def submit(self, data: arrays.Trainable | None = None, **settings: Any) -> Run:
         """Like `train`, but returns as soon as the run is in the queue."""
         return self._submit(*self._request(data, settings))
 
     def start_search(
-        self, data: uploads.Given | None = None, *, space: Mapping[str, str], **settings: Any
+        self, data: arrays.Trainable | None = None, *, space: Mapping[str, str], **settings: Any
     ) -> Search:
         """Submits a search, such as `space={"learning_rate": "0.001..0.03"}, runs=10`."""
         body: Json = {key: settings.pop(key) for key in ("runs", "minutes") if key in settings}
@@ -158,11 +161,12 @@ class Cluster:
             if len(page) < _PAGE:
                 return frames.of_records(records)
 
-    def _request(self, data: uploads.Given | None, settings: Json) -> tuple[str, Json]:
+    def _request(self, data: arrays.Trainable | None, settings: Json) -> tuple[str, Json]:
         given = {name: value for name, value in settings.items() if value is not None}
         reading = {name: given.pop(name) for name in uploads.OPTIONS if name in given}
         if data is not None:
-            given["dataset"] = uploads.add(self._rest, data, given.get("dataset"), reading)
+            with arrays.packed(data, reading) as (packed, options):
+                given["dataset"] = uploads.add(self._rest, packed, given.get("dataset"), options)
         elif reading or "dataset" not in given:
             sentence = "Give a frame, a file or a folder, or only the name of a stored dataset."
             raise TrainyardError("INVALID_REQUEST", sentence)

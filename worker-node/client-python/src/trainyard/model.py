@@ -74,7 +74,8 @@ class Model:
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
-        Rows can also be dicts. Notes about the history of a forecast arrive as a `DataWarning`.
+        Rows can also be dicts, and pictures Pillow images or an array of one or many. Notes about
+        the history of a forecast arrive as a `DataWarning`.
 
         A frame keeps its index and columns. With `strict`, a row with a missing or unusual cell
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next

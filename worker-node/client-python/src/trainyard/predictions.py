@@ -5,15 +5,16 @@ import json
 import os
 import tempfile
 import warnings
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from . import frames, uploads
+from . import arrays, frames, images, uploads
 from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest
-from .rows import Given, Items, as_items
+from .rows import Given, Items, as_items, takes_pictures
 
 _ROW = "trainyard-row"
 FILES_IN_A_REQUEST = 100
@@ -37,6 +38,9 @@ def predict(
     query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     query |= {} if day_first is None else {"dayFirst": day_first}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
+    new = list(new) if isinstance(new, Iterator) else new
+    if takes_pictures(inputs) and (answers := _in_memory(asker, new)) is not None:
+        return answers
     items = None if new is None else as_items(new, inputs)
     if other.get("type") == "forecast":
         return _forecast(asker, items, other, totals)
@@ -58,6 +62,17 @@ def predict(
     if len(paths) == 1 and (listed := _listed(asker, paths[0])) is not None:
         return listed
     return asker.files([file for path in paths for file in _pictures(path)])
+
+
+def _in_memory(asker: "_Asker", new: object) -> pd.DataFrame | None:
+    """The answers for Pillow images or an array, in their order; None for other items."""
+    with tempfile.TemporaryDirectory() as scratch:
+        file = Path(scratch) / "pictures"
+        if pictures := images.listed(new):
+            return asker.files(images.save(pictures, file)).drop(columns="file")
+        if arrays.has_numbers(new):
+            return asker.table(arrays.save(file, pictures=arrays.as_array(new))).iloc[:, 1:]
+    return None
 
 
 def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:

@@ -7,12 +7,12 @@ from typing import Any
 import pandas as pd
 from pandas.api.types import is_list_like
 
-from . import frames
+from . import arrays, frames, images
 from .errors import TrainyardError
 from .rest import Json
 
 Items = pd.DataFrame | str | os.PathLike[str] | list[str | os.PathLike[str]]
-Given = Items | frames.Convertible | Iterable[Any]
+Given = Items | frames.Convertible | Iterable[Any] | images.Image
 
 
 def as_items(given: Given, inputs: Json) -> Items:
@@ -30,11 +30,20 @@ def as_items(given: Given, inputs: Json) -> Items:
         return listed
     if all(isinstance(item, Mapping | pd.Series) for item in listed):
         return pd.DataFrame([dict(item) for item in listed])
+    if takes_pictures(inputs):
+        sentence = "Give the paths of pictures. `predict` also takes an array or Pillow images."
+        raise TrainyardError("INVALID_REQUEST", sentence)
+    if (rows := arrays.as_rows(listed, inputs)) is not None:
+        return rows
     raise TrainyardError(
         "INVALID_REQUEST",
         "These items are neither texts, nor paths, nor rows whose cells have names."
         " Give a data frame, as in pd.DataFrame(rows, columns=[...]).",
     )
+
+
+def takes_pictures(inputs: Json) -> bool:
+    return "fit" in inputs.get("preparation", {})
 
 
 def _is_row(series: "pd.Series[Any]", inputs: Json) -> bool:
