@@ -68,6 +68,11 @@ public record FileToClassify(Path path, Kind kind) {
             || refusal.code() == ErrorCode.INVALID_DATASET);
   }
 
+  /** Whether its name ends like that of a table. */
+  public static boolean hasTableName(Path file) {
+    return FileTypeDetection.hasTableName(file.toString());
+  }
+
   /** Whether it is a folder of Parquet files, which are one table. Blocking. */
   public static boolean isFolderOfParts(Path path) {
     return Files.isDirectory(path)

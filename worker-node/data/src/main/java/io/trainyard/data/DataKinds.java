@@ -17,6 +17,7 @@ import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.ParquetPictureReader;
 import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.recording.RecordingData;
@@ -37,15 +38,16 @@ import org.jspecify.annotations.Nullable;
 public final class DataKinds {
   /**
    * The first reader that recognises an upload reads it. Sounds come first, because any files can
-   * lie beside them. NumPy files are known by their content, however they were sent. Recordings
-   * come before tables, because they can be Parquet files, too. Tables come before texts, because
-   * .txt files can lie beside their parts. Pictures come last, because their reader says why an
-   * archive holds nothing usable.
+   * lie beside them. NumPy files are known by their content, however they were sent. Pictures in
+   * Parquet and recordings come before tables, which can be Parquet files, too. Tables come before
+   * texts, because .txt files can lie beside their parts. Pictures come last, because their reader
+   * says why an archive holds nothing usable.
    */
   private static final List<DataReader> READERS =
       List.of(
           new SoundFolderReader(DataKinds::readWithoutSounds),
           new NumpyReader(),
+          new ParquetPictureReader(new TableUploadReader()),
           new RecordingFolderReader(),
           new TableUploadReader(),
           new TextFolderReader(false),

@@ -34,7 +34,12 @@ public record PictureItems(boolean drawable) implements ModelItems {
 
   @Override
   public GivenFiles recognise(List<Path> given) {
-    List<Path> pictures = GivenFiles.paths(FileToClassify.of(given), FileToClassify.Kind.PICTURE);
+    List<FileToClassify> files = FileToClassify.of(given);
+    if (files.size() == 1 && files.get(0).kind() == FileToClassify.Kind.TABLE) {
+      // Only the master can tell whether its rows are pictures.
+      return new GivenFiles.Whole(files.get(0).path());
+    }
+    List<Path> pictures = GivenFiles.paths(files, FileToClassify.Kind.PICTURE);
     return pictures.isEmpty() ? new GivenFiles.Unfit() : new GivenFiles.Items(pictures, true);
   }
 }

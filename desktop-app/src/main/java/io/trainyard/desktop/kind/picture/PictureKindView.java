@@ -1,5 +1,6 @@
 package io.trainyard.desktop.kind.picture;
 
+import io.trainyard.client.FileToClassify;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
@@ -18,6 +19,11 @@ public final class PictureKindView implements KindView {
   private static final double PREVIEW_SIDE = 256;
 
   /** Width × height; a shape begins with the rows. */
+  @Override
+  public boolean isTable(Path file, DatasetView dataset) {
+    return FileToClassify.hasTableName(file);
+  }
+
   @Override
   public String describeItem(
       Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {

@@ -40,6 +40,7 @@ final class UploadOptionsPane extends VBox {
   private final TextField size = new TextField();
   private final CheckBox grey = new CheckBox();
   private final CheckBox series = new CheckBox();
+  private final CheckBox pictures = new CheckBox();
   private final Map<String, TextField> seriesFields = new LinkedHashMap<>();
   private final VBox fields = new VBox(6);
 
@@ -65,14 +66,10 @@ final class UploadOptionsPane extends VBox {
     classes.setText(texts.get("datasets.reading.classes"));
     number.setText(texts.get("datasets.reading.number"));
     tags.setText(texts.get("datasets.reading.tags"));
-    List<CheckBox> kinds = List.of(classes, number, tags);
-    kinds.forEach(
-        box ->
-            box.setOnAction(
-                event ->
-                    kinds.stream()
-                        .filter(other -> !other.equals(box))
-                        .forEach(other -> other.setSelected(false))));
+    pictures.setText(texts.get("datasets.reading.pictures"));
+    pictures.setId("as-pictures");
+    exclude(List.of(classes, number, tags));
+    exclude(List.of(series, pictures));
     merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
     size.setId("picture-size");
@@ -92,6 +89,7 @@ final class UploadOptionsPane extends VBox {
             noHeader,
             series,
             seriesOptions(),
+            pictures,
             label("size", size),
             size,
             grey,
@@ -101,10 +99,20 @@ final class UploadOptionsPane extends VBox {
     getChildren().addAll(expand, fields);
   }
 
+  private static void exclude(List<CheckBox> boxes) {
+    for (CheckBox box : boxes) {
+      box.setOnAction(
+          event ->
+              boxes.stream()
+                  .filter(other -> !other.equals(box))
+                  .forEach(other -> other.setSelected(false)));
+    }
+  }
+
   private Node seriesOptions() {
     series.setText(texts.get("datasets.reading.series"));
     series.setId("as-series");
-    Stream.of(classes, number, tags, merge, noHeader, series, grey)
+    Stream.of(classes, number, tags, merge, noHeader, series, pictures, grey)
         .forEach(
             box -> {
               box.setWrapText(true);
@@ -164,6 +172,8 @@ final class UploadOptionsPane extends VBox {
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {
         values.put("as", "series");
+      } else if (pictures.isSelected()) {
+        values.put("as", "pictures");
       }
       boolean table = dataset.content() instanceof Content.Table;
       seriesFields.forEach(
@@ -176,7 +186,8 @@ final class UploadOptionsPane extends VBox {
     if (dataset.content() instanceof Content.Table) {
 
       putIfPresent(values, "header", noHeader.isSelected() ? "false" : "");
-    } else if (dataset.content() instanceof Content.Pictures) {
+    }
+    if (dataset.content() instanceof Content.Pictures || "pictures".equals(values.get("as"))) {
       putIfPresent(values, "resize", PictureSizes.turned(size.getText(), "x"));
       putIfPresent(values, "grey", grey.isSelected() ? "true" : "");
     }

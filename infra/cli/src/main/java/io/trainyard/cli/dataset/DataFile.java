@@ -8,6 +8,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
@@ -23,14 +24,20 @@ import java.util.Set;
  *     {@code photos}, {@code photos-2} and so on
  */
 public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults) {
-  /** Adds the data; throws INVALID_DATASET if it has faulty items that may not be left out. */
-  public StoreAnswer add(CommandContext context, boolean json) throws InterruptedException {
+  /**
+   * Adds the data; throws INVALID_DATASET if it has faulty items that may not be left out.
+   *
+   * @param trees whether the run asks for trees, which need rows of pixels as a table
+   */
+  public StoreAnswer add(CommandContext context, boolean json, boolean trees)
+      throws InterruptedException {
     DatasetsClient datasets = context.client().datasets();
     int version = named ? 1 : newestVersion(datasets);
     DatasetUploader uploader = new DatasetUploader(context, json);
     StagedUpload staged =
         uploader.stage(
             new NewDataset(name(version), dataset.content(), dataset.options()), leaveOutFaults);
+    staged = trees ? asTable(staged, datasets) : staged;
     if (!leaveOutFaults && staged.preview().faults() > 0) {
       throw refuseFaults(staged, context, json);
     }
@@ -51,6 +58,20 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
           datasets.change(staged.id(), new UploadChange(name(version + 1), null));
       return uploader.publish(renamed.id(), leaveOutFaults);
     }
+  }
+
+  private StagedUpload asTable(StagedUpload staged, DatasetsClient datasets) {
+    return staged.preview().dataWarnings().stream()
+        .filter(
+            guess ->
+                guess.code().equals(ImportNote.READ_AS_PICTURES.name())
+                    && dataset.options().series().as() == null)
+        .findFirst()
+        .map(
+            guess ->
+                datasets.change(
+                    staged.id(), new UploadChange(null, guess.applyTo(dataset.options()).fields())))
+        .orElse(staged);
   }
 
   private int newestVersion(DatasetsClient datasets) {

@@ -49,7 +49,7 @@ final class DatasetParsingOptions {
   @Option(names = "--dates", paramLabel = "day-first|month-first", descriptionKey = "reading.dates")
   private @Nullable String dates;
 
-  @Option(names = "--as", paramLabel = "series|table", descriptionKey = "reading.as")
+  @Option(names = "--as", paramLabel = "pictures|series|table", descriptionKey = "reading.as")
   private @Nullable String as;
 
   @Option(names = "--horizon", paramLabel = "STEPS", descriptionKey = "reading.horizon")

@@ -79,7 +79,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (file == null) {
       return new DatasetPreparation(client.datasets(), view).prepare(wanted.spec().dataset());
     }
-    StoreAnswer stored = file.add(context, how.json());
+    StoreAnswer stored = file.add(context, how.json(), wanted.spec().hyperparameters().trees());
     view.stored(stored);
     if (stored.earlierVersion() != null) {
       context

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.Preparation.FolderUse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,18 +11,29 @@ import org.jspecify.annotations.Nullable;
  *     bits; null for 65535
  * @param numberLabel null unless the label is a number
  * @param tagLabel null unless the label is tags
+ * @param table null unless the pictures were the rows of a table
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PicturePreparation(
     Fit fit,
     @Nullable Integer white,
     @Nullable NumberLabel numberLabel,
-    @Nullable TagLabel tagLabel)
+    @Nullable TagLabel tagLabel,
+    @Nullable PictureColumns table)
     implements Preparation {
   public PicturePreparation {
     if (white != null && white < 1) {
       throw new IllegalArgumentException("white must be positive, not " + white);
     }
+  }
+
+  /** For pictures that are files. */
+  public PicturePreparation(
+      Fit fit,
+      @Nullable Integer white,
+      @Nullable NumberLabel numberLabel,
+      @Nullable TagLabel tagLabel) {
+    this(fit, white, numberLabel, tagLabel, null);
   }
 
   /** For pictures with classes or a number. */
@@ -37,6 +49,11 @@ public record PicturePreparation(
   /** For pictures that use all their bits. */
   public PicturePreparation(Fit fit) {
     this(fit, null);
+  }
+
+  /** The same for pictures that came from these columns. */
+  public PicturePreparation from(@Nullable PictureColumns columns) {
+    return new PicturePreparation(fit, white, numberLabel, tagLabel, columns);
   }
 
   /** How a picture of another size or shape is fitted. */

@@ -72,7 +72,8 @@ public record SeriesOptions(
   /** What the rows of a table are. */
   public enum ReadAs {
     TABLE,
-    SERIES
+    SERIES,
+    PICTURES
   }
 
   /**

@@ -112,7 +112,6 @@ public enum ReasonCode {
 
   /** A model type cannot learn a dataset (most classes, classes of the dataset). */
   MODEL_CLASSES,
-  /** The model type needs pictures. */
   MODEL_NEEDS_PICTURES,
   /** The model type reads items row by row, and these have only one. */
   MODEL_NEEDS_ROWS,
@@ -139,7 +138,6 @@ public enum ReasonCode {
   CHOSE_FOR_SETTING,
   /** The dataset is a table without texts (model type). */
   CHOSE_FOR_TABLE,
-  /** The items are recordings. */
   CHOSE_FOR_RECORDINGS,
   /** The items are sounds (encoder). */
   CHOSE_SOUND_ENCODER,
@@ -170,8 +168,8 @@ public enum ReasonCode {
   CNN_MAY_BE_BETTER,
   /** The dataset is small, so the model is the average of several networks (folds). */
   TRAINS_FOLDS,
-  /** The choice includes trees. */
   GROWS_TREES,
+  NO_TREES_FOR_PICTURE_ROWS,
   /** The label is an amount whose typical values would add up to far too little. */
   ANSWERS_EXPECTED_VALUES,
   /** The dataset cannot have trees (the most columns, the most classes). */
@@ -224,7 +222,6 @@ public enum ReasonCode {
   RUN_NOT_ENDED,
   /** The run cannot be continued, because it ended before its first checkpoint. */
   RUN_WITHOUT_CHECKPOINT,
-  /** The model of the run was removed. */
   RUN_WITHOUT_MODEL,
   SEARCH_WITHOUT_SETTINGS,
   /** The settings of a search have too few combinations (combinations, requested trials). */
@@ -251,7 +248,6 @@ public enum ReasonCode {
   DATASET_IN_USE,
   /** MNIST and the synthetic digits have no versions. */
   CHANGE_BUILT_IN,
-  /** The data of a forecast has no versions. */
   CHANGE_FORECAST,
   /** A dataset whose number labels 0.2.0 stored has no versions. */
   CHANGE_ROUNDED_NUMBERS,
@@ -372,6 +368,9 @@ public enum ReasonCode {
   /** The archive or folder has no sound files (file). */
   NO_CLIPS,
   FILES_NOT_LISTED,
+  NO_PICTURES_IN_TABLE,
+  PICTURE_ROWS_UNLABELLED,
+  OPTION_NOT_FOR_PICTURE_ROWS,
   GROUP_NEEDS_TABLE,
   NAMES_UNMATCHED,
   LABELS_UNREADABLE,

@@ -100,6 +100,25 @@ public final class NewFiles {
     }
   }
 
+  /** Whether a file is an archive with files of this kind. */
+  public static boolean areIn(DatasetFile file, FileKind kind) throws IOException {
+    if (!UntrustedZipFile.startsLikeOne(file)) {
+      return false;
+    }
+    try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+      boolean[] found = {false};
+      // A workbook has parts without an ending, and may have a picture of itself.
+      zip.forEach(
+          (path, entry) ->
+              found[0] |=
+                  path.hasEnding()
+                      && kind.counts(path)
+                      && !path.folders().contains("docProps")
+                      && !path.folders().contains("Thumbnails"));
+      return found[0];
+    }
+  }
+
   private static Item item(UntrustedZipFile zip, ZipEntry entry, UnpackedSizeLimit limit)
       throws IOException {
     try (InputStream in = zip.open(entry)) {

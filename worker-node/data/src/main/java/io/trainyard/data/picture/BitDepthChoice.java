@@ -3,10 +3,11 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.data.picture.file.DecodedPicture;
+import io.trainyard.data.picture.file.PendingPicture;
+import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.picture.folder.PictureArchive;
 import java.io.IOException;
 import java.util.OptionalInt;
 
@@ -21,7 +22,7 @@ final class BitDepthChoice {
   private BitDepthChoice() {}
 
   /** Empty if the pictures do not have 16 bits, or use all of them. */
-  static OptionalInt usedBits(PictureArchive archive) throws IOException {
+  static OptionalInt usedBits(PendingPictures archive) throws IOException {
     int sampled = brightest(archive, SAMPLES);
     if (sampled == 0 || bits(sampled) == ALL_BITS) {
       return OptionalInt.empty();
@@ -34,12 +35,12 @@ final class BitDepthChoice {
     return Math.max(FEWEST_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(brightest));
   }
 
-  private static int brightest(PictureArchive archive, int pictures) throws IOException {
+  private static int brightest(PendingPictures archive, int pictures) throws IOException {
     return PictureBatches.sample(archive, pictures, BitDepthChoice::brightestOf).stream()
         .reduce(0, Math::max);
   }
 
-  private static int brightestOf(PictureArchive.Picture picture)
+  private static int brightestOf(PendingPicture picture)
       throws IOException, UnreadablePictureException {
     PicturePreparation plain = new PicturePreparation(PictureStaging.FIT);
     // Converters spread the values of HEIC and AVIF files themselves.

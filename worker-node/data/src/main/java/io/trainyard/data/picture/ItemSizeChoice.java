@@ -1,11 +1,11 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.data.detection.Shares;
+import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.picture.folder.PictureArchive;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ItemSizeChoice {
   private ItemSizeChoice() {}
 
   /** Chooses by some pictures of the archive; empty if none of them can be read. */
-  static Optional<PictureSize> choose(PictureArchive archive) throws IOException {
+  static Optional<PictureSize> choose(PendingPictures archive) throws IOException {
     List<PictureSize> sizes =
         PictureBatches.sample(
             archive,

@@ -1,8 +1,8 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.picture.file.PendingPicture;
+import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.picture.folder.PictureArchive.Picture;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,26 +17,26 @@ import org.apache.commons.io.function.IORunnable;
  * Reads the pictures that it visits on all free threads, and passes the results on in their order,
  * on the calling thread. Not thread-safe.
  */
-final class PictureBatches<T> implements IOConsumer<Picture> {
+final class PictureBatches<P, T> implements IOConsumer<P> {
   /** So many that threads seldom wait for the last picture of a batch. */
   static final int MAX_PICTURES = 256;
 
   private final IntSupplier batchSize;
-  private final Reader<T> reader;
-  private final IOBiConsumer<Picture, T> receiver;
-  private final BiConsumer<Picture, UnreadablePictureException> unreadable;
-  private final List<Picture> waiting = new ArrayList<>();
+  private final Reader<P, T> reader;
+  private final IOBiConsumer<P, T> receiver;
+  private final BiConsumer<P, UnreadablePictureException> unreadable;
+  private final List<P> waiting = new ArrayList<>();
 
   /** Runs on any thread. */
-  interface Reader<T> {
-    T read(Picture picture) throws IOException, UnreadablePictureException;
+  interface Reader<P, T> {
+    T read(P picture) throws IOException, UnreadablePictureException;
   }
 
   PictureBatches(
       IntSupplier batchSize,
-      Reader<T> reader,
-      IOBiConsumer<Picture, T> receiver,
-      BiConsumer<Picture, UnreadablePictureException> unreadable) {
+      Reader<P, T> reader,
+      IOBiConsumer<P, T> receiver,
+      BiConsumer<P, UnreadablePictureException> unreadable) {
     this.batchSize = batchSize;
     this.reader = reader;
     this.receiver = receiver;
@@ -44,10 +44,10 @@ final class PictureBatches<T> implements IOConsumer<Picture> {
   }
 
   /** Something small about some pictures. Faults are reported later, when all are read. */
-  static <T> List<T> sample(PictureArchive archive, int count, Reader<T> reader)
+  static <T> List<T> sample(PendingPictures archive, int count, Reader<PendingPicture, T> reader)
       throws IOException {
     List<T> results = new ArrayList<>();
-    PictureBatches<T> batches =
+    PictureBatches<PendingPicture, T> batches =
         new PictureBatches<>(
             () -> MAX_PICTURES,
             reader,
@@ -59,7 +59,7 @@ final class PictureBatches<T> implements IOConsumer<Picture> {
   }
 
   @Override
-  public void accept(Picture picture) throws IOException {
+  public void accept(P picture) throws IOException {
     waiting.add(picture);
     if (waiting.size() >= batchSize.getAsInt()) {
       finish();
@@ -76,7 +76,7 @@ final class PictureBatches<T> implements IOConsumer<Picture> {
     }
   }
 
-  private IORunnable read(Picture picture) throws IOException {
+  private IORunnable read(P picture) throws IOException {
     try {
       T result = reader.read(picture);
       return () -> receiver.accept(picture, result);

@@ -54,7 +54,7 @@ public final class PictureFolderReader implements DataReader {
       if (classes == null) {
         pictures.prepareFor(archive).ifPresent(files.notes()::add);
       }
-      PictureBatches<Optional<Fitted>> batches =
+      PictureBatches<PictureArchive.Picture, Optional<Fitted>> batches =
           new PictureBatches<>(
               pictures::batchSize,
               picture -> fit(picture, pictures),

@@ -17,7 +17,9 @@ import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.picture.file.PictureMemory;
+import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.table.TrainedPixels;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
@@ -40,7 +42,7 @@ record PictureItemPreparer(
 
   @Override
   public void checkKind(Class<? extends Item> kind) {
-    if (kind == Item.Row.class) {
+    if (kind == Item.Row.class && shape.pictureChannels() == 0) {
       throw noTable();
     }
   }
@@ -52,10 +54,18 @@ record PictureItemPreparer(
       return NewArrays.read(file, shape, this, sink);
     }
     List<String> notes = NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink);
-    if (notes.isEmpty()) {
+    if (!notes.isEmpty()) {
+      return notes;
+    }
+    if (shape.pictureChannels() == 0 || NewFiles.areIn(file, FileKind.PICTURES)) {
       throw noTable();
     }
-    return notes;
+    return rows().read(file, scratch, sink).orElseThrow(PictureItemPreparer::noTable);
+  }
+
+  private NewPictureRows rows() {
+    int pixels = shape.size() / Math.max(1, shape.pictureChannels());
+    return new NewPictureRows(this, new TrainedPixels(trained.table(), pixels));
   }
 
   private static TrainyardException noTable() {
@@ -67,7 +77,15 @@ record PictureItemPreparer(
     if (item instanceof Item.Picture picture) {
       return decode(picture);
     }
-    return new PreparedItem(content(bytes(((Item.Values) item).values())), null, List.of());
+    if (item instanceof Item.Row row) {
+      return rows().prepare(row.cells()).orElseThrow(PictureItemPreparer::noTable);
+    }
+    List<@Nullable Object> values = ((Item.Values) item).values();
+    return rows()
+        .trained()
+        .asRow(values)
+        .flatMap(rows()::prepare)
+        .orElseGet(() -> new PreparedItem(content(bytes(values)), null, List.of()));
   }
 
   @Override
@@ -90,6 +108,13 @@ record PictureItemPreparer(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The pixels of a row are taken as they are, and only scaled as those for training were. */
+  ItemContent content(RgbPixels picture) {
+    PictureSize size = new PictureSize(shape.length(0), shape.length(1));
+    RgbPixels fitted = PictureScaling.fit(PictureStaging.FIT, size, picture);
+    return content(shape.pictureChannels() == 1 ? fitted.grey() : fitted.rgb());
   }
 
   private static ItemContent content(byte[] pixels) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.PictureColumns;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
@@ -17,6 +18,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.DecodedPicture;
+import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
@@ -61,7 +63,7 @@ final class PictureStaging {
    *
    * @return a note if the brightness changes
    */
-  Optional<String> prepareFor(PictureArchive archive) throws IOException {
+  Optional<String> prepareFor(PendingPictures archive) throws IOException {
     if (size == null) {
       size = ItemSizeChoice.choose(archive).orElse(null);
     }
@@ -133,6 +135,11 @@ final class PictureStaging {
   }
 
   ParsedDataset toDataset() throws IOException {
+    return toDataset(null);
+  }
+
+  /** Takes the columns that the pictures came from, if they were rows. */
+  ParsedDataset toDataset(@Nullable PictureColumns table) throws IOException {
     if (files.items() == 0) {
       throw files.noneReadable("pictures");
     }
@@ -152,7 +159,7 @@ final class PictureStaging {
         staged,
         DatasetManifest.IMAGE_CLASSIFICATION,
         items,
-        preparation(items.apply(staged.training())),
+        preparation(items.apply(staged.training())).from(table),
         SplitItems.Preview.NONE);
   }
 

@@ -1,6 +1,5 @@
 package io.trainyard.data.recording;
 
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
@@ -16,7 +15,8 @@ public final class RecordingFolderReader implements DataReader {
   @Override
   public boolean recognises(Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    if (options.series().as() == SeriesOptions.ReadAs.TABLE || options.series().wantsForecast()) {
+    if ((options.series().as() != null && !options.series().wantsSeries())
+        || options.series().wantsForecast()) {
       return false;
     }
     Optional<SensorArchive> sensors =

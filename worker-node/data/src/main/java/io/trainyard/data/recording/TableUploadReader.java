@@ -12,6 +12,7 @@ import io.trainyard.data.forecast.ForecastDetection;
 import io.trainyard.data.forecast.reshape.TableForms;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.PixelTableReader;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.ProfiledTable;
@@ -26,8 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a table, also one in Parquet parts: as series to forecast or as recordings if its form is
- * clear, and otherwise as independent rows.
+ * Reads a table, also one in Parquet parts: as pictures, as series to forecast or as recordings if
+ * its form is clear, and otherwise as independent rows.
  */
 public final class TableUploadReader implements DataReader {
   @Override
@@ -57,7 +58,8 @@ public final class TableUploadReader implements DataReader {
         refuseHorizon(options);
         return RecordingDatasetReader.read(upload);
       }
-      return read(upload, ProfiledTable.of(text, options));
+      ProfiledTable table = ProfiledTable.of(text, options);
+      return PixelTableReader.read(upload, table, () -> read(upload, table));
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the labels in a column. All rows of a number are in one class. Not thread-safe. */
-final class LabelCells {
+public final class LabelCells {
   private final CellParser parser;
   private final List<String> names;
   private final boolean number;
@@ -27,7 +27,8 @@ final class LabelCells {
    * @param syntax how the numbers are written in the file; null for classes
    * @param tags null unless the column has tags
    */
-  LabelCells(TableColumn column, @Nullable NumericColumnFormat syntax, @Nullable StagedTags tags) {
+  public LabelCells(
+      TableColumn column, @Nullable NumericColumnFormat syntax, @Nullable StagedTags tags) {
     this.tags = tags;
     this.number = syntax != null;
     this.parser =
@@ -42,7 +43,7 @@ final class LabelCells {
     return number ? Double.BYTES : 0;
   }
 
-  boolean isNumber() {
+  public boolean isNumber() {
     return number;
   }
 
@@ -50,7 +51,7 @@ final class LabelCells {
    * Returns the name of a row's class as most rows write it, a name that is new, or null if the
    * label is missing. Tags are joined, and never missing.
    */
-  @Nullable String name(CharSequence cell) {
+  public @Nullable String name(CharSequence cell) {
     if (tags != null) {
       return String.join(
           TagLabel.JOINER, TagCells.parse(cell.toString(), tags.label().separator()));
@@ -66,7 +67,7 @@ final class LabelCells {
   }
 
   /** The number, or one that stands for the class; NaN if the label is missing. */
-  double value(CharSequence cell) {
+  public double value(CharSequence cell) {
     String name = name(cell);
     if (name == null) {
       return Double.NaN;
@@ -74,7 +75,7 @@ final class LabelCells {
     return tags == null ? parser.parse(cell) : name.hashCode();
   }
 
-  boolean isValid(String name) {
+  public boolean isValid(String name) {
     return tags == null ? number || ClassNumbering.isValidName(name) : StagedTags.areValid(name);
   }
 

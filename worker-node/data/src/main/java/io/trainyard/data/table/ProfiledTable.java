@@ -76,6 +76,11 @@ public record ProfiledTable(
     return table;
   }
 
+  /** For a format that has nothing but rows, of which none is a note or a total. */
+  public static ProfiledTable ofAllRows(TableText text, TableLayout layout) throws IOException {
+    return profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES);
+  }
+
   /** The same with the options of an upload. */
   public static ProfiledTable of(TableText text, UploadOptions options) throws IOException {
     return of(text, options.delimiter(), options.header(), namesIn(options));
@@ -144,13 +149,16 @@ public record ProfiledTable(
       throws IOException {
     TableText text = TableText.open(file, folder);
     TableLayout layout = CloseOnFailure.get(text, () -> source.apply(text));
-    RaggedRows refused =
-        (line, cells) -> {
-          throw DatasetErrors.invalidFile(
-              "%s line %d has %d cells instead of %d."
-                  .formatted(file.name(), line, cells, layout.width()));
-        };
-    return CloseOnFailure.get(text, () -> profile(text, layout, refused, skipped));
+    return CloseOnFailure.get(
+        text, () -> profile(text, layout, refusing(file.name(), layout), skipped));
+  }
+
+  /** Refuses a file with a row of another width, which could get no answer. */
+  public static RaggedRows refusing(String file, TableLayout layout) {
+    return (line, cells) -> {
+      throw DatasetErrors.invalidFile(
+          "%s line %d has %d cells instead of %d.".formatted(file, line, cells, layout.width()));
+    };
   }
 
   private static ProfiledTable profile(

@@ -24,6 +24,20 @@ public final class TableWarnings {
 
   private TableWarnings() {}
 
+  /** Says how many rows were left out because they have no label, if there are any. */
+  public static List<String> unlabelled(TableColumn label, long rows) {
+    if (rows == 0) {
+      return List.of();
+    }
+    if (label.isNumberLabel()) {
+      return List.of(ImportNote.ROWS_WITHOUT_NUMBER.sentence(label.name(), rows));
+    }
+    return List.of(
+        rows == 1
+            ? ImportNote.ROW_WITHOUT_CLASS.sentence()
+            : ImportNote.ROWS_WITHOUT_CLASS.sentence(rows));
+  }
+
   /** Returns one sentence for each decision that may surprise. */
   static List<String> of(
       ProfiledTable table, List<TableColumn> columns, UploadOptions options, long withoutClass) {
@@ -38,14 +52,7 @@ public final class TableWarnings {
       boolean named = AskedColumns.label(options).isPresent();
       warnings.addAll(ColumnWarnings.ofLabel(columns, label, !named));
     }
-    if (withoutClass > 0 && label.isNumberLabel()) {
-      warnings.add(ImportNote.ROWS_WITHOUT_NUMBER.sentence(label.name(), withoutClass));
-    } else if (withoutClass > 0) {
-      warnings.add(
-          withoutClass == 1
-              ? ImportNote.ROW_WITHOUT_CLASS.sentence()
-              : ImportNote.ROWS_WITHOUT_CLASS.sentence(withoutClass));
-    }
+    warnings.addAll(unlabelled(label, withoutClass));
     addLeftOut(columns, warnings);
     boolean decimalsClear =
         ColumnDetection.areDecimalsClear(table.layout(), table.profiles(), options);

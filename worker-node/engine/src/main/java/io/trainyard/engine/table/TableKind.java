@@ -11,6 +11,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.table.NumberedColumns;
 import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.HashedWords;
@@ -83,7 +84,14 @@ public record TableKind(TablePreparation table) implements ModelKind {
 
   @Override
   public Optional<String> shapeHint() {
-    return Optional.of("Use an MLP for this table.");
+    boolean square =
+        NumberedColumns.among(
+                table.columns(), table.columns().indexOf(String.valueOf(table.classColumn())))
+            .filter(columns -> columns.height() > 0)
+            .isPresent();
+    return Optional.of(
+        "Use an MLP for this table."
+            + (square ? " If its rows are pictures, add the file again with --as pictures." : ""));
   }
 
   @Override

@@ -33,8 +33,9 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     }
     // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+    boolean recipe = given.wantsTabularRecipe() || (given.hasRecipe() && data.hasPicturesOfTable());
     Recommendation network =
-        given.wantsTabularRecipe() && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE
+        recipe && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE
             ? forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given)
             : follow(advice, given);
     return new ForecasterChoice(data, cluster).addTo(network, advice.forecaster(), given);

@@ -39,6 +39,11 @@ public record RunSettings(ClusterResources cluster) {
       TaskRequest request,
       GivenSettings given,
       @Nullable TrainingData data) {
+    Object trees = request.additional().get(HyperparameterCatalog.TREES.key());
+    if (trees != null && data != null && data.hasPicturesOfTable()) {
+      RunSpec spec = complete(model, request.without(HyperparameterCatalog.TREES), given, data);
+      return Boolean.TRUE.equals(trees) ? TreeChoice.leftOutOf(spec) : spec;
+    }
     if (given.wantsFineTuning()) {
       return fineTuning(model, request, given, data);
     }

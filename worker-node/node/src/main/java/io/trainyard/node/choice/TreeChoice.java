@@ -7,9 +7,11 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
+import java.util.stream.Stream;
 
 /** Decides whether a run gets trees beside its network, and checks those that a user asks for. */
 record TreeChoice(TrainingData data) {
@@ -24,6 +26,14 @@ record TreeChoice(TrainingData data) {
         ? chosen
         : FoldChoice.with(
             chosen, HyperparameterCatalog.TREES, true, CodedReason.of(ReasonCode.GROWS_TREES));
+  }
+
+  /** Says why a run lacks the trees that its table would have had. */
+  static RunSpec leftOutOf(RunSpec spec) {
+    Stream<CodedReason> chosen =
+        Stream.ofNullable(spec.choice()).flatMap(choice -> choice.codedReasons().stream());
+    CodedReason why = CodedReason.of(ReasonCode.NO_TREES_FOR_PICTURE_ROWS);
+    return spec.withChoice(ModelChoice.of(Stream.concat(chosen, Stream.of(why)).toList()));
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset cannot have the run's trees. */

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.PictureColumns;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
@@ -20,6 +21,7 @@ import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -41,6 +43,15 @@ final class ExampleData {
         items,
         List.of(28, 28),
         new PicturePreparation(PicturePreparation.Fit.DRAWING));
+  }
+
+  static TrainingData pixelTable(long items) {
+    PictureColumns columns = new PictureColumns("label", List.of("pixels"), 28, Map.of());
+    return of(
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        items,
+        List.of(28, 28),
+        new PicturePreparation(PicturePreparation.Fit.DRAWING).from(columns));
   }
 
   static TrainingData recordings(long items, int steps) {

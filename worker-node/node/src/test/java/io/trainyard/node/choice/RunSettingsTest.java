@@ -90,6 +90,16 @@ class RunSettingsTest {
   }
 
   @Test
+  void picturesFromATableTakeTheSettingsOfTables() {
+    TrainingData rows = ExampleData.pixelTable(2000);
+
+    assertThat(kind(run(null, rows, Map.of("trees", false)))).isEqualTo("CNN");
+    assertThat(kind(run(null, rows, Map.of("recipe", "plain")))).isEqualTo("MLP");
+    assertThat(reason(run(ModelType.MLP, rows, Map.of("trees", true))))
+        .contains("No trees are grown", "--as table");
+  }
+
+  @Test
   void smallTablesAndEncodedItemsGetFiveFolds() {
     assertThat(reason(chosen(ExampleData.table(100))))
         .endsWith("It trains 5 folds and averages them, because the dataset is small.");

@@ -4,6 +4,8 @@ import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.LabelledArchive;
+import io.trainyard.data.picture.file.PendingPicture;
+import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.zip.ZipException;
 import org.apache.commons.io.function.IOConsumer;
 
 /** The pictures of an untrusted zip archive, with their splits and classes. Not thread-safe. */
-public final class PictureArchive implements AutoCloseable {
+public final class PictureArchive implements PendingPictures, AutoCloseable {
   private final LabelledArchive archive;
   private final long archiveBytes;
   private final UnpackedSizeLimit sizeLimit;
@@ -39,13 +41,14 @@ public final class PictureArchive implements AutoCloseable {
       UntrustedZipFile zip,
       ZipEntry entry,
       UnpackedSizeLimit limit,
-      AtomicBoolean counted) {
-    /** The size of the file, as the archive declares it. */
+      AtomicBoolean counted)
+      implements PendingPicture {
+    @Override
     public long bytes() {
       return entry.getSize();
     }
 
-    /** Returns the file; throws an exception if it is damaged or too large. */
+    @Override
     public byte[] unpack() throws IOException, UnreadablePictureException {
       try (InputStream in = zip.open(entry)) {
         byte[] file = limit.unpack(in, bytes(), counted.get());
@@ -63,13 +66,14 @@ public final class PictureArchive implements AutoCloseable {
   }
 
   /** The number of files that have the name of a picture. */
+  @Override
   public int pictures() throws IOException {
     return archive.files();
   }
 
-  /** Visits some pictures from all parts of the archive. */
-  public void forSome(int count, IOConsumer<Picture> visitor) throws IOException {
-    archive.forSome(count, within(newSizeLimit(), visitor));
+  @Override
+  public void forSome(int count, IOConsumer<PendingPicture> visitor) throws IOException {
+    archive.forSome(count, within(newSizeLimit(), visitor::accept));
   }
 
   private LabelledArchive.Visitor within(UnpackedSizeLimit limit, IOConsumer<Picture> visitor) {

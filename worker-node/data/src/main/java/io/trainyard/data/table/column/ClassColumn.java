@@ -134,7 +134,11 @@ final class ClassColumn {
   }
 
   static boolean hasClassName(TableColumn column) {
-    return hasName(column, CLEAR_NAMES) || hasName(column, USUAL_NAMES);
+    return isClassName(column.name());
+  }
+
+  static boolean isClassName(String name) {
+    return isAmong(name, CLEAR_NAMES) || isAmong(name, USUAL_NAMES);
   }
 
   static boolean mayHaveClasses(TableColumn column) {
@@ -142,7 +146,11 @@ final class ClassColumn {
   }
 
   private static boolean hasName(TableColumn column, Set<String> names) {
-    String name = column.name().toLowerCase(Locale.ROOT);
+    return isAmong(column.name(), names);
+  }
+
+  private static boolean isAmong(String written, Set<String> names) {
+    String name = written.toLowerCase(Locale.ROOT);
     return names.contains(name) || names.contains(name.replaceFirst(".*[^\\p{L}]", ""));
   }
 

@@ -7,6 +7,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ArffFile;
 import io.trainyard.data.table.format.FixedWidthFile;
 import io.trainyard.data.table.format.JsonLinesFile;
+import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
 import io.trainyard.data.table.format.TableLimits;
@@ -27,6 +28,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text file that was made from a table in another format, or the original file if that is text.
@@ -75,8 +77,8 @@ record ConvertedFile(
   private static ConvertedFile ofText(DatasetFile file, Path folder, boolean temporary)
       throws IOException {
     byte[] start = file.start(HEAD_BYTES);
-    if (PARQUET.matcher(new String(start, StandardCharsets.ISO_8859_1)).lookingAt()) {
-      return ofParquet(file, List.of(new Part(file.name(), Map.of(), file::path)), folder);
+    if (isParquet(file)) {
+      return ofParquet(file, List.of(onlyPart(file)), folder, null);
     }
     String raw =
         new String(start, StandardCharsets.ISO_8859_1)
@@ -132,9 +134,20 @@ record ConvertedFile(
     }
   }
 
-  static ConvertedFile ofParquet(DatasetFile file, List<Part> parts, Path folder)
+  static boolean isParquet(DatasetFile file) throws IOException {
+    return PARQUET
+        .matcher(new String(file.start(Long.BYTES), StandardCharsets.ISO_8859_1))
+        .lookingAt();
+  }
+
+  static Part onlyPart(DatasetFile file) {
+    return new Part(file.name(), Map.of(), file::path);
+  }
+
+  static ConvertedFile ofParquet(
+      DatasetFile file, List<Part> parts, Path folder, @Nullable ParquetPictures pictures)
       throws IOException {
-    ParquetTable table = ParquetTable.of(file, parts, folder);
+    ParquetTable table = ParquetTable.of(file, parts, folder, pictures);
     ConvertedFile text = convert(Origin.PARQUET, folder, table::writeTo);
     return new ConvertedFile(text.path, text.origin, true, text.warnings, table.unreadColumns());
   }

@@ -9,6 +9,7 @@ import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
 import java.io.IOException;
@@ -17,12 +18,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import org.apache.commons.io.function.IOFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The Parquet files of an untrusted zip archive, which are read as one table. */
 public final class ParquetParts {
+  /** The column that tells train-0.parquet from test-0.parquet, if their rows are pictures. */
+  public static final String SPLIT_COLUMN = "split of the file";
+
   /** So many other files, such as a README, may lie in one folder beside the parts. */
   private static final int MAX_OTHER_FILES = 10;
 
@@ -55,9 +67,30 @@ public final class ParquetParts {
     }
   }
 
-  static ConvertedFile convert(DatasetFile file, Path folder) throws IOException {
+  /** Searches the first part that is not empty; finds nothing in other files than such archives. */
+  static <T> Optional<T> searchFirst(
+      DatasetFile file, Path folder, IOFunction<Part, Optional<T>> search) throws IOException {
+    if (!UntrustedZipFile.startsLikeOne(file) || !areIn(file)) {
+      return Optional.empty();
+    }
+    Path copy = Files.createTempFile(folder, "part-", ".staged");
     try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
-      return new ParquetParts(zip).convert(folder);
+      ParquetParts archive = new ParquetParts(zip);
+      Optional<Entry> first =
+          archive.sortedParts().filter(part -> part.entry().getSize() > 0).findFirst();
+      return first.isEmpty()
+          ? Optional.empty()
+          : search.apply(archive.part(first.get(), copy, false));
+    } finally {
+      PatientFiles.delete(copy);
+    }
+  }
+
+  /** With pictures, the parts may belong to several splits. */
+  static ConvertedFile convert(DatasetFile file, Path folder, @Nullable ParquetPictures pictures)
+      throws IOException {
+    try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+      return new ParquetParts(zip).convert(folder, pictures);
     }
   }
 
@@ -78,7 +111,8 @@ public final class ParquetParts {
     return entries.stream().anyMatch(entry -> entry.path().file().endsWith(".metadata.json"));
   }
 
-  private ConvertedFile convert(Path folder) throws IOException {
+  private ConvertedFile convert(Path folder, @Nullable ParquetPictures pictures)
+      throws IOException {
     if (entries.stream().anyMatch(entry -> entry.path().folders().contains("_delta_log"))) {
       throw ParquetTable.versioned(name, "Delta Lake");
     }
@@ -87,31 +121,37 @@ public final class ParquetParts {
     }
     Path copy = Files.createTempFile(folder, "part-", ".staged");
     try {
-      List<Part> parts = parts().stream().map(entry -> part(entry, copy)).toList();
-      return ConvertedFile.ofParquet(zip.file(), parts, folder);
+      List<Entry> all = parts(pictures == null ? PartPath::table : PartPath::withoutSplit);
+      boolean splits =
+          pictures != null
+              && all.stream().map(entry -> entry.part().split()).distinct().count() > 1;
+      List<Part> parts = all.stream().map(entry -> part(entry, copy, splits)).toList();
+      return ConvertedFile.ofParquet(zip.file(), parts, folder, pictures);
     } finally {
       PatientFiles.delete(copy);
     }
   }
 
-  private List<Entry> parts() {
-    List<Entry> parts =
-        entries.stream()
-            .filter(entry -> entry.part().isPart())
-            .sorted(Comparator.comparing(entry -> entry.part().sortKey()))
-            .toList();
+  private Stream<Entry> sortedParts() {
+    return entries.stream()
+        .filter(entry -> entry.part().isPart())
+        .sorted(Comparator.comparing(entry -> entry.part().sortKey()));
+  }
+
+  private List<Entry> parts(Function<PartPath, List<?>> table) {
+    List<Entry> parts = sortedParts().toList();
     long bytes = 0;
     for (Entry part : parts) {
       ConvertedFile.checkSize(name, part.entry().getSize());
       bytes += part.entry().getSize();
       ConvertedFile.checkSize(name, bytes);
-      checkSameTable(parts.get(0).part(), part.part());
+      checkSameTable(parts.get(0).part(), part.part(), table);
     }
     return parts;
   }
 
-  private void checkSameTable(PartPath first, PartPath other) {
-    if (!first.table().equals(other.table())) {
+  private void checkSameTable(PartPath first, PartPath other, Function<PartPath, List<?>> table) {
+    if (!table.apply(first).equals(table.apply(other))) {
       throw DatasetErrors.invalidFile(
               ("%s holds several tables, such as %s and %s. Choose one file, or a folder with the parts"
                       + " of one table; another can be the test set (--test).")
@@ -120,11 +160,13 @@ public final class ParquetParts {
     }
   }
 
-  private Part part(Entry entry, Path copy) {
+  private Part part(Entry entry, Path copy, boolean withSplit) {
+    Map<String, String> cells = new LinkedHashMap<>(entry.part().partition());
+    if (withSplit) {
+      cells.put(SPLIT_COLUMN, entry.part().split().name().toLowerCase(Locale.ROOT));
+    }
     return new Part(
-        Words.safe(name + "/" + entry.path().whole()),
-        entry.part().partition(),
-        () -> unpack(entry, copy));
+        Words.safe(name + "/" + entry.path().whole()), cells, () -> unpack(entry, copy));
   }
 
   /** A part is read twice, but counts towards the limit of the archive only once. */

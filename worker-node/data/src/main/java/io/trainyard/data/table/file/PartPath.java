@@ -1,6 +1,8 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.item.Split;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
@@ -66,6 +68,21 @@ public record PartPath(ArchivePath path) {
     Matcher split = SPLIT.matcher(path.file().toLowerCase(Locale.ROOT));
     List<String> others = path.folders().stream().filter(folder -> !isPartition(folder)).toList();
     return List.of(others, split.find() ? split.group(1) : "");
+  }
+
+  /** Is equal for the parts of all splits of one table. */
+  List<String> withoutSplit() {
+    return path.folders().stream()
+        .filter(folder -> !isPartition(folder) && SplitName.of(folder).isEmpty())
+        .toList();
+  }
+
+  /** That of the last name in the path that has one, as in train-0.parquet or test/0.parquet. */
+  Split split() {
+    return Stream.concat(
+            path.folders().stream().filter(folder -> !isPartition(folder)), Stream.of(path.file()))
+        .flatMap(name -> SplitName.of(name).stream())
+        .reduce(Split.TRAINING, (outer, inner) -> inner);
   }
 
   Map<String, String> partition() {

@@ -6,6 +6,8 @@ import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.file.ConvertedFile.Origin;
+import io.trainyard.data.table.format.ParquetPictures;
+import io.trainyard.data.table.format.ParquetTable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
@@ -14,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
@@ -49,6 +53,26 @@ public final class TableText implements Closeable {
    */
   public static TableText open(DatasetFile file, Path folder) throws IOException {
     ConvertedFile converted = ConvertedFile.of(file, folder);
+    return CloseOnFailure.get(converted, () -> of(file, converted));
+  }
+
+  /** The column with pictures, if the file is Parquet, or an archive of it, and has one. */
+  public static Optional<String> pictureColumn(
+      DatasetFile file, Path folder, Predicate<byte[]> isPicture) throws IOException {
+    IOFunction<ParquetTable.Part, Optional<String>> search =
+        part -> ParquetPictures.columnIn(part, folder, isPicture);
+    return ConvertedFile.isParquet(file)
+        ? search.apply(ConvertedFile.onlyPart(file))
+        : ParquetParts.searchFirst(file, folder, search);
+  }
+
+  /** Opens a file that has a {@link #pictureColumn}. */
+  public static TableText open(DatasetFile file, Path folder, ParquetPictures pictures)
+      throws IOException {
+    ConvertedFile converted =
+        ConvertedFile.isParquet(file)
+            ? ConvertedFile.ofParquet(file, List.of(ConvertedFile.onlyPart(file)), folder, pictures)
+            : ParquetParts.convert(file, folder, pictures);
     return CloseOnFailure.get(converted, () -> of(file, converted));
   }
 

@@ -45,7 +45,7 @@ final class ZippedTable {
       }
       if (zip.stream().anyMatch(entry -> PartPath.isParquet(entry.getName()))
           && ParquetParts.areIn(file)) {
-        return ParquetParts.convert(file, folder);
+        return ParquetParts.convert(file, folder, null);
       }
       ZipEntry table = findTable(file.name(), zip);
       ConvertedFile.checkSize(file.name(), table.getSize());

@@ -12,10 +12,14 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.Util;
 import org.apache.parquet.io.api.PrimitiveConverter;
@@ -34,6 +38,7 @@ final class ParquetFile {
   private final PageBuffers buffers;
   private final List<RowGroup> groups;
   private final List<ParquetColumn> columns;
+  private final List<KeyValue> metadata;
 
   /**
    * Reads the footer. Like all methods, it reports damage with runtime exceptions of many kinds.
@@ -45,6 +50,7 @@ final class ParquetFile {
     FileMetaData footer = footer(name, file);
     this.groups = footer.getRow_groups().stream().filter(group -> group.getNum_rows() > 0).toList();
     this.columns = ParquetColumn.of(footer.getSchema());
+    this.metadata = Objects.requireNonNullElse(footer.getKey_value_metadata(), List.of());
     TableLimits.checkColumns(name, columns.size());
     TableLimits.checkBytes(name, (long) (rows() * columns.size()));
   }
@@ -84,14 +90,58 @@ final class ParquetFile {
     return true;
   }
 
-  void copy(int index, RowGroup group, TransposedCells cells) throws IOException {
+  /** What the writing program has noted under a key. */
+  Optional<String> metadata(String key) {
+    return metadata.stream()
+        .filter(pair -> key.equals(pair.getKey()))
+        .findFirst()
+        .map(KeyValue::getValue);
+  }
+
+  /** The first bytes of the values in the first rows of a binary column. */
+  List<byte[]> starts(int index, int rows, int bytes) throws IOException {
+    List<byte[]> starts = new ArrayList<>();
+    if (groups.isEmpty()) {
+      return starts;
+    }
+    ColumnReader values = open(index, groups.get(0));
+    for (long row = 0; row < Math.min(rows, groups.get(0).getNum_rows()); row++) {
+      if (isPresent(values)) {
+        ByteBuffer value = values.getBinary().toByteBuffer();
+        byte[] start = new byte[Math.min(bytes, value.remaining())];
+        value.get(start);
+        starts.add(start);
+      }
+      values.consume();
+    }
+    return starts;
+  }
+
+  /** A missing picture is an empty file. */
+  void copyPictures(int index, RowGroup group, TransposedCells cells, ParquetPictures pictures)
+      throws IOException {
+    ColumnReader values = open(index, group);
+    for (long row = 0; row < group.getNum_rows(); row++) {
+      cells.add(
+          pictures.add(
+              isPresent(values) ? values.getBinary().toByteBuffer() : ByteBuffer.allocate(0)));
+      values.consume();
+    }
+  }
+
+  /** Passes each value that is no list through {@code naming}. */
+  void copy(int index, RowGroup group, TransposedCells cells, UnaryOperator<String> naming)
+      throws IOException {
     ColumnReader values = open(index, group);
     if (columns.get(index).repeated()) {
       copyLists(index, group, values, cells);
       return;
     }
     for (long row = 0; row < group.getNum_rows(); row++) {
-      cells.add(isPresent(values) ? ParquetValues.text(name, columns.get(index), values) : "");
+      cells.add(
+          isPresent(values)
+              ? naming.apply(ParquetValues.text(name, columns.get(index), values))
+              : "");
       values.consume();
     }
   }

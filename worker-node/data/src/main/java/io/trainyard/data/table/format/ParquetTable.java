@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.apache.commons.io.function.IOSupplier;
 import org.apache.parquet.format.RowGroup;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of one or more Parquet files, whose columns are matched by name. The files are read
@@ -44,6 +46,7 @@ public final class ParquetTable {
   private final String name;
   private final Set<String> labelLists;
   private final Path folder;
+  private final @Nullable ParquetPictures pictures;
   private final Map<Key, Integer> partsWithColumn = new LinkedHashMap<>();
   private final Set<String> unread = new LinkedHashSet<>();
   private final List<Part> filled = new ArrayList<>();
@@ -52,7 +55,8 @@ public final class ParquetTable {
   private long headerLength;
   private double rows;
 
-  private ParquetTable(DatasetFile file, Path folder) {
+  private ParquetTable(DatasetFile file, Path folder, @Nullable ParquetPictures pictures) {
+    this.pictures = pictures;
     this.name = file.name();
     this.labelLists = file.labelLists();
     this.folder = folder;
@@ -62,16 +66,21 @@ public final class ParquetTable {
    * Finds the columns.
    *
    * @param folder for temporary files
+   * @param pictures takes the files of its column; null to leave pictures out
    */
-  public static ParquetTable of(DatasetFile file, List<Part> parts, Path folder)
+  public static ParquetTable of(
+      DatasetFile file, List<Part> parts, Path folder, @Nullable ParquetPictures pictures)
       throws IOException {
     String name = file.name();
-    ParquetTable table = new ParquetTable(file, folder);
+    ParquetTable table = new ParquetTable(file, folder, pictures);
     table.forEach(parts, table::addColumns);
     if (table.filled.isEmpty()) {
       throw DatasetErrors.invalidFile(name + " has no rows.").withReason(ReasonCode.NO_ROWS, name);
     }
-    table.partsWithColumn.keySet().removeIf(key -> table.unread.contains(key.title()));
+    table
+        .partsWithColumn
+        .keySet()
+        .removeIf(key -> table.unread.contains(key.title()) && !table.hasPictures(key));
     if (table.partsWithColumn.isEmpty()) {
       throw DatasetErrors.invalidFile(
               name + " has only lists, maps or binary data: save it with a column for each value.")
@@ -92,7 +101,7 @@ public final class ParquetTable {
       boolean list =
           labelLists.contains(title.toLowerCase(Locale.ROOT))
               && !own.containsKey(new Key(title, 1));
-      if (!file.isReadable(column.getValue(), list)) {
+      if (!hasPictures(column.getKey()) && !file.isReadable(column.getValue(), list)) {
         unread.add(title);
       }
     }
@@ -106,6 +115,10 @@ public final class ParquetTable {
     TableLimits.checkColumns(name, partsWithColumn.size());
     TableLimits.checkRow(name, headerLength);
     TableLimits.checkBytes(name, (long) (rows * partsWithColumn.size()));
+  }
+
+  private boolean hasPictures(Key key) {
+    return pictures != null && key.equals(new Key(pictures.column(), 0));
   }
 
   /** Files such as customers and orders share few columns; parts gain or lose some at most. */
@@ -136,6 +149,10 @@ public final class ParquetTable {
 
   /** Writes the table as text with a header, and returns what people should know about it. */
   public List<String> writeTo(Path text) throws IOException {
+    if (pictures != null) {
+      pictures.writtenAt(
+          List.copyOf(partsWithColumn.keySet()).indexOf(new Key(pictures.column(), 0)));
+    }
     try (CommaTextWriter out = new CommaTextWriter(name, text)) {
       out.row(partsWithColumn.keySet().stream().map(Key::title).toList());
       forEach(filled, (part, file) -> write(part, file, out));
@@ -159,6 +176,9 @@ public final class ParquetTable {
 
   private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {
     Map<Key, Integer> own = positions(file);
+    // The labels of a table stay numbers, as its models have always answered them.
+    ParquetClassNames classes =
+        pictures == null ? ParquetClassNames.NONE : ParquetClassNames.of(file);
     for (RowGroup group : file.groups()) {
       try (TransposedCells cells = new TransposedCells(name, folder)) {
         for (Key key : partsWithColumn.keySet()) {
@@ -166,8 +186,10 @@ public final class ParquetTable {
           Integer position = own.get(key);
           if (position == null) {
             cells.repeat(part.partition().getOrDefault(key.title(), ""), group.getNum_rows());
+          } else if (pictures != null && hasPictures(key)) {
+            file.copyPictures(position, group, cells, pictures);
           } else {
-            file.copy(position, group, cells);
+            file.copy(position, group, cells, classes.of(key.title()));
           }
         }
         cells.writeRows(group.getNum_rows(), out);
@@ -187,12 +209,22 @@ public final class ParquetTable {
 
   private void forEach(List<Part> parts, IOBiConsumer<Part, ParquetFile> visitor)
       throws IOException {
+    forEach(name, folder, parts, emptyFiles::add, visitor);
+  }
+
+  static void forEach(
+      String name,
+      Path folder,
+      List<Part> parts,
+      Consumer<String> empty,
+      IOBiConsumer<Part, ParquetFile> visitor)
+      throws IOException {
     PageBuffers buffers = new PageBuffers(name, folder, TableLimits.MAX_UNPACKED_BYTES);
     for (Part part : parts) {
       try (FileChannel file = FileChannel.open(part.source().get())) {
         if (file.size() == 0) {
           // Hive leaves such files for tasks without rows, but so does a copy that broke off.
-          emptyFiles.add(part.name());
+          empty.accept(part.name());
         } else {
           visitor.accept(part, new ParquetFile(part.name(), file, buffers));
         }

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.ErrorCode;
@@ -145,12 +146,13 @@ final class AdditionReader {
     sink.finish();
   }
 
-  /** A dataset of texts also takes tables. Only their rows are named by numbers. */
+  /** Datasets of texts and pictures also take tables. Only rows are named by numbers. */
   private boolean isOneItem(UploadedFile file, List<Addition> wanted) {
     boolean namesRows = wanted.stream().anyMatch(one -> String.valueOf(one.item()).matches("\\d+"));
     boolean isTable = namesRows || TABLE.matcher(file.name()).matches();
     return preparation.folderUse() == FolderUse.ITEM_FILES
-        && !(isTable && preparation.textFileTable().isPresent());
+        && !(isTable && preparation.textFileTable().isPresent())
+        && !(preparation instanceof PicturePreparation && TABLE.matcher(file.name()).matches());
   }
 
   private PreparedItem prepare(Item item) {

@@ -96,7 +96,9 @@ multipart/form-data:
           For pictures: the size to scale them to, as rows x columns, such as `28x28`.
       as:
         type: string
-        description: Whether tables hold recordings, `series`, or independent rows, `table`.
+        description: >-
+          Whether tables hold a picture in each row, `pictures`, recordings, `series`, or
+          independent rows, `table`.
       horizon:
         type: string
         description: >-

@@ -1,0 +1,12 @@
+package io.trainyard.data.picture.file;
+
+import java.io.IOException;
+import org.apache.commons.io.function.IOConsumer;
+
+/** The picture files of an upload, by some of which its size and brightness are chosen. */
+public interface PendingPictures {
+  int pictures() throws IOException;
+
+  /** Visits some pictures from all parts of the upload. */
+  void forSome(int count, IOConsumer<PendingPicture> visitor) throws IOException;
+}
