@@ -5,6 +5,7 @@ import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.InterruptedWork;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.LocalStart;
@@ -17,9 +18,13 @@ import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,7 @@ public final class LocalClusterControl {
 
   private final TrainyardHome home;
   private final Map<String, String> environment;
+  private final BlockingQueue<String> notes = new LinkedBlockingQueue<>();
 
   /** Ends when the supervisor that this window has launched last answers; null before the first. */
   private volatile @Nullable CountDownLatch launch;
@@ -53,7 +59,25 @@ public final class LocalClusterControl {
   }
 
   public LocalComputer computer() {
-    return new LocalComputer(home, environment);
+    return new LocalComputer(home, environment, notes::add);
+  }
+
+  /** Ends an interrupted backup, restore or move, before the window decides what to start. */
+  public void settleInterruptedWork() {
+    try {
+      var unused = new InterruptedWork(home, notes::add).settleIfIdle();
+    } catch (IOException | LocalClusterException e) {
+      notes.add(String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Sentences about the data that the user has not seen yet. */
+  public List<String> takeNotes() {
+    List<String> taken = new ArrayList<>();
+    notes.drainTo(taken);
+    return taken;
   }
 
   /** Empty if the local cluster is not running. */
@@ -131,6 +155,11 @@ public final class LocalClusterControl {
     @Override
     public void downloadingJava(long bytes, long of) {
       onJavaDownload.received(bytes, of);
+    }
+
+    @Override
+    public void note(String sentence) {
+      notes.add(sentence);
     }
 
     @Override

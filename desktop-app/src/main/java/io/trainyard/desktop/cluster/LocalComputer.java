@@ -16,7 +16,9 @@ import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.Inviter;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.storage.Backup;
+import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.storage.Restore;
+import io.trainyard.localcluster.storage.RestoreCommit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,8 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shares, joins, limits and backs up this computer. Most methods block. Thread-safe. */
-public record LocalComputer(TrainyardHome home, Map<String, String> environment) {
+/**
+ * Shares, joins, limits and backs up this computer. Most methods block. Thread-safe.
+ *
+ * @param notes receives sentences about the data, for the user
+ */
+public record LocalComputer(
+    TrainyardHome home, Map<String, String> environment, Consumer<String> notes) {
   /** What the home has. Looks only at a few file names. */
   public Topology topology() {
     return HomeMode.of(home.active()).topology();
@@ -77,31 +84,41 @@ public record LocalComputer(TrainyardHome home, Map<String, String> environment)
   public SupervisorOptions backUp(Path file, Instant now, Download.Progress progress)
       throws IOException, InterruptedException {
     new Backup(home).check(file);
-    return whileStopped(home, () -> new Backup(home).write(file, now, progress));
+    Job job = new Backup(home).job(file, now, progress, notes);
+    return inDowntime(home, downtime -> downtime.run(job));
   }
 
   /** The listener receives the folder with the former data. */
   public SupervisorOptions restore(
       Path file, Instant now, Download.Progress progress, Consumer<Path> former)
       throws IOException, InterruptedException {
-    Restore restore = new Restore(home, file);
-    restore.unpack(progress);
-    var unused = whileStopped(home, () -> former.accept(restore.replace(now)));
-    // The backup may be of the other mode.
-    return asItIs();
+    Job job = new Restore(home, file).job(now, progress);
+    SupervisorOptions next = inDowntime(home, downtime -> downtime.run(job));
+    former.accept(((RestoreCommit) job.commit()).formerIn(home));
+    return next;
   }
 
-  private interface FileWork {
-    void run() throws IOException;
+  private SupervisorOptions whileStopped(TrainyardHome which, Job.Step work)
+      throws IOException, InterruptedException {
+    return inDowntime(
+        which,
+        downtime -> {
+          downtime.stop();
+          work.run();
+        });
+  }
+
+  private interface Work {
+    void run(Downtime downtime) throws IOException, InterruptedException;
   }
 
   /** Returns what to start afterwards. If the work fails or is cancelled, starts it itself. */
-  private SupervisorOptions whileStopped(TrainyardHome which, FileWork work)
+  private SupervisorOptions inDowntime(TrainyardHome which, Work work)
       throws IOException, InterruptedException {
-    Downtime stopped = Downtime.begin(which, () -> {});
+    Downtime stopped = new Downtime(which, () -> {}, notes);
     try (stopped) {
-      work.run();
-    } catch (IOException | RuntimeException e) {
+      work.run(stopped);
+    } catch (IOException | InterruptedException | RuntimeException e) {
       stopped.likeBefore().ifPresent(before -> startAfter(e, before));
       throw e;
     }

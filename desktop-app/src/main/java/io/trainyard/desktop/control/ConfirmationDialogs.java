@@ -27,7 +27,8 @@ public final class ConfirmationDialogs {
     return question;
   }
 
-  private static Alert plainQuestion(Translations texts, String title, String text, String yes) {
+  /** The same for an action that does no harm. */
+  public static Alert plainQuestion(Translations texts, String title, String text, String yes) {
     Alert question = new Alert(Alert.AlertType.CONFIRMATION, text);
     question.setTitle(title);
     question.setHeaderText(title);

@@ -45,6 +45,7 @@ public final class DesktopApp extends Application {
     TrainyardHome home = TrainyardHome.open(environment);
     LocalClusterControl control = new LocalClusterControl(home, environment);
     prepared = control;
+    control.settleInterruptedWork();
     // After SIGTERM, JavaFX does not call stop.
     Runtime.getRuntime().addShutdownHook(new Thread(control::leave, "leave"));
     DaemonThreads.start(
@@ -71,6 +72,7 @@ public final class DesktopApp extends Application {
     MainWindow main = new MainWindow(stage, opened);
     window = main;
     main.show();
+    main.layout().showNotes();
     Optional<Path> pictures = Screenshots.requestedFolder();
     pictures.ifPresent(folder -> new Screenshots(main, stage, opened, folder).start());
     if (StartupRehearsal.isRequested()) {

@@ -270,9 +270,14 @@ final class WelcomePanel extends ScrollPane {
   private void started(LocalClusterStatus status) {
     context.connection().refresh();
     onStarted.run();
-    if (status.wasStartedByThisProcess() && !status.notes().isEmpty()) {
-      String notes = String.join(" ", status.notes());
-      context.inform(texts.get("welcome.notes"), notes);
+    showNotes(status.wasStartedByThisProcess() ? status.notes() : List.of());
+  }
+
+  void showNotes(List<String> ofStart) {
+    List<String> notes = new ArrayList<>(localCluster.takeNotes());
+    notes.addAll(ofStart);
+    if (!notes.isEmpty()) {
+      context.inform(texts.get("welcome.notes"), String.join(" ", notes));
     }
   }
 

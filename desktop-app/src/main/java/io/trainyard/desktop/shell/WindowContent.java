@@ -150,6 +150,11 @@ final class WindowContent implements Navigation, AutoCloseable {
     return root;
   }
 
+  /** Says what has become of work that was interrupted before the window opened. */
+  void showNotes() {
+    welcome.showNotes(List.of());
+  }
+
   PageName currentPage() {
     return visiblePage == null ? PageName.HOME : visiblePage.name();
   }

@@ -4,6 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.NothingChangedException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
@@ -21,6 +22,9 @@ public record FailureMessage(String happened, String means, String details) {
     if (failure instanceof TrainyardException known) {
       return new FailureMessage(
           happened(texts, known.problem()), meaning(texts, known.code()), trace(failure));
+    }
+    if (failure instanceof NothingChangedException refusal) {
+      return new FailureMessage(refusal.reason(), texts.get("failure.user"), trace(failure));
     }
     String sentence = String.valueOf(failure.getMessage());
     if (failure instanceof LocalClusterException) {

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.localcluster.NothingChangedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,15 @@ class FailureMessageTest {
     assertThat(FailureMessage.of(ENGLISH, taken).happened()).isEqualTo("Choose another.");
     assertThat(FailureMessage.of(GERMAN, taken).happened())
         .isEqualTo("Der Name ist schon vergeben. Einzelheiten auf Englisch: Choose another.");
+  }
+
+  @Test
+  void saysOnceThatNothingHasChanged() {
+    FailureMessage message =
+        FailureMessage.of(ENGLISH, new NothingChangedException("a.zip is damaged.", null));
+
+    assertThat(message.happened()).isEqualTo("a.zip is damaged.");
+    assertThat(message.means()).startsWith("Nothing has changed.");
   }
 
   @Test

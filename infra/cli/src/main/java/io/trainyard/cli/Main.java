@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.cli.cluster.BackupCommand;
 import io.trainyard.cli.cluster.DownCommand;
+import io.trainyard.cli.cluster.InterruptedWorkStrategy;
 import io.trainyard.cli.cluster.JoinCommand;
 import io.trainyard.cli.cluster.LeaveCommand;
 import io.trainyard.cli.cluster.PruneCommand;
@@ -122,6 +123,7 @@ public final class Main implements Callable<Integer> {
     commands.addTo(root, firstWord).setOut(console.writer()).setErr(console.errorWriter());
     CommandFailureHandler failures = new CommandFailureHandler(console, cluster);
     root.setExecutionExceptionHandler(failures).setParameterExceptionHandler(failures);
+    root.setExecutionStrategy(new InterruptedWorkStrategy(console, cluster));
     root.setCaseInsensitiveEnumValuesAllowed(true);
     return root;
   }

@@ -53,6 +53,42 @@ class LocalClusterCommandsTest {
         .doesNotContain("local cluster");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "status --json", "runs", "storage", "token", "down"})
+  void anyCommandFinishesAKilledRestoreAndSaysSo(String command) throws Exception {
+    Files.createDirectories(home.resolve("before-restore-1/box-default/data/former"));
+    Files.createDirectories(home.resolve("restoring/box-default/data/restored"));
+    Files.writeString(
+        home.resolve("downtime.json"),
+        "{\"restore\": {\"former\": \"before-restore-1\"}, \"committed\": true}");
+    CommandSession session = new CommandSession(home, false, "");
+
+    session.run(command.split(" ", -1));
+
+    assertThat(command.equals("down") ? session.out() : session.err())
+        .startsWith("A restore was interrupted, and has now been finished.");
+    assertThat(home.resolve("box-default/data/restored")).exists();
+    assertThat(home.resolve("downtime.json")).doesNotExist();
+  }
+
+  @Test
+  void formerDataIsDeletedOnlyIfTheUserAgrees() throws Exception {
+    Path former = Files.createDirectories(home.resolve("before-restore-1"));
+    Files.writeString(former.resolve("desktop.json"), "{}");
+    CommandSession script = new CommandSession(home, false, "");
+
+    assertThat(script.run("storage", "--free")).isZero();
+    assertThat(script.out()).contains("`trainyard storage --delete-former` deletes 2 ");
+    assertThat(script.run("storage", "--delete-former")).isEqualTo(2);
+    assertThat(new CommandSession(home, true, "n\n").run("storage", "--delete-former"))
+        .isEqualTo(2);
+    assertThat(former).exists();
+
+    assertThat(script.run("storage", "--delete-former", "--yes", "--json")).isZero();
+    assertThat(script.out()).contains("\"freedBytes\":2}");
+    assertThat(former).doesNotExist();
+  }
+
   private String stopSilentSupervisor(TrainyardHome active) throws Exception {
     Process supervisor = new ProcessBuilder("sleep", "600").start();
     try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what docs/operate/backup.md tells an operator to do, with its own words. */
 @OwnCluster
@@ -52,6 +56,48 @@ class OperatorRecipesIT {
     assertThat(cluster.succeed("dataset", "list").out()).contains(DATASET);
     assertThat(cluster.succeed("storage", "--json").json().at("/bytes/DATASETS").asLong())
         .isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInterruptedBackupLeavesNoFileAndTrainyardRunsAsBefore(boolean killed, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    List<String> master = cluster.services(ServiceKind.MASTER);
+
+    String said = interruptBackup(folder.resolve("backup.zip"), killed);
+    ShellCommand.Result next = cluster.succeed("dataset", "list");
+
+    if (killed) {
+      assertThat(next.err()).contains("A backup was interrupted, and has now been taken back.");
+    } else {
+      assertThat(said).contains("was cancelled", "Trainyard starts again");
+      assertThat(next.err()).doesNotContain("interrupted");
+    }
+    assertThat(next.out()).contains(DATASET);
+    assertThat(folder).isEmptyDirectory();
+    assertThat(cluster.services(ServiceKind.MASTER)).isEqualTo(master);
+    assertThat(cluster.services(ServiceKind.WORKER)).hasSize(1);
+  }
+
+  /** The JVM treats SIGTERM like Ctrl+C. Returns what the command has printed. */
+  private String interruptBackup(Path file, boolean killed)
+      throws IOException, InterruptedException {
+    Path log = cluster.home().resolve("backup.log");
+    ProcessBuilder command =
+        new ProcessBuilder("target/trainyard/bin/trainyard", "backup", file.toString());
+    command.environment().put("TRAINYARD_HOME", cluster.home().toString());
+    Process backup = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    SupervisorClient supervisor = new SupervisorClient(TrainyardHome.open(cluster.home()));
+    await()
+        .ignoreExceptions()
+        .until(() -> supervisor.status().filter(now -> now.phase().isAlive()).isEmpty());
+    if (killed) {
+      backup.destroyForcibly();
+    } else {
+      backup.destroy();
+    }
+    backup.waitFor();
+    return Files.readString(log);
   }
 
   @Test

@@ -36,6 +36,9 @@ class StorageIT {
           .contains("happy");
 
       cluster.succeed("rm", "moods");
+      JsonNode afterwards = cluster.succeed("storage", "--json").lastJson().required("bytes");
+      assertThat(afterwards.path("DELETED").asLong()).isPositive();
+      assertThat(afterwards.has("MODELS")).isFalse();
       assertThat(free(cluster)).isEqualTo(WEIGHTS);
       assertThat(
               cluster

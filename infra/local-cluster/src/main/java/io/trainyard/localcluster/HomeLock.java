@@ -9,6 +9,9 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -20,10 +23,26 @@ import org.jspecify.annotations.Nullable;
  * operating system releases it when that process dies.
  */
 public final class HomeLock implements AutoCloseable {
+  /** POSIX releases the lock of a process as soon as it closes any other channel to that file. */
+  private static final Map<Path, FileChannel> OPEN = new HashMap<>();
+
+  private final Path file;
   private final FileChannel channel;
 
-  private HomeLock(FileChannel channel) {
+  private HomeLock(Path file, FileChannel channel) {
+    this.file = file;
     this.channel = channel;
+  }
+
+  /** Not locked yet. Empty if this process holds the lock, or waits for it. */
+  private static synchronized Optional<HomeLock> open(Path file) throws IOException {
+    if (OPEN.containsKey(file)) {
+      return Optional.empty();
+    }
+    FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    OPEN.put(file, channel);
+    return Optional.of(new HomeLock(file, channel));
   }
 
   /**
@@ -32,13 +51,21 @@ public final class HomeLock implements AutoCloseable {
    * @throws LocalClusterException if another process holds it
    */
   public static HomeLock acquire(Path file) throws IOException {
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (tryLock(channel) == null) {
-      channel.close();
-      throw alreadyHeld(file);
+    return tryAcquire(file).orElseThrow(() -> alreadyHeld(file));
+  }
+
+  /** Empty if the lock is held. */
+  public static Optional<HomeLock> tryAcquire(Path file) throws IOException {
+    Optional<HomeLock> lock = open(file);
+    boolean locked = false;
+    try {
+      locked = lock.isPresent() && tryLock(lock.get().channel) != null;
+      return locked ? lock : Optional.empty();
+    } finally {
+      if (lock.isPresent() && !locked) {
+        lock.get().close();
+      }
     }
-    return new HomeLock(channel);
   }
 
   /**
@@ -48,21 +75,20 @@ public final class HomeLock implements AutoCloseable {
    */
   public static HomeLock acquire(Path file, Duration longest)
       throws IOException, InterruptedException {
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    HomeLock lock = open(file).orElseThrow(() -> alreadyHeld(file));
     try {
-      FutureTask<FileLock> locking = new FutureTask<>(channel::lock);
+      FutureTask<FileLock> locking = new FutureTask<>(lock.channel::lock);
       DaemonThreads.start("home-lock", locking);
       locking.get(longest.toMillis(), TimeUnit.MILLISECONDS);
-      return new HomeLock(channel);
+      return lock;
     } catch (TimeoutException e) {
-      channel.close(); // This also ends the thread.
+      lock.close(); // This also ends the thread.
       throw alreadyHeld(file);
     } catch (InterruptedException e) {
-      channel.close();
+      lock.close();
       throw e;
     } catch (ExecutionException e) {
-      channel.close();
+      lock.close();
       throw new IOException(file + " cannot be locked", e.getCause());
     }
   }
@@ -81,12 +107,15 @@ public final class HomeLock implements AutoCloseable {
     try {
       return channel.tryLock();
     } catch (OverlappingFileLockException e) {
-      return null; // This process holds it.
+      return null; // This process holds it under another name.
     }
   }
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    synchronized (HomeLock.class) {
+      OPEN.remove(file, channel);
+      channel.close();
+    }
   }
 }

@@ -20,7 +20,6 @@ import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.OnDemandResources;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
-import io.trainyard.node.master.StorageService;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.master.WorkerService;
 import io.trainyard.node.master.assessment.AssessmentService;
@@ -151,7 +150,7 @@ final class MasterNode {
             stores.transfers(datasets, history, version),
             stores.startTokens(),
             monitor,
-            new StorageService(shared.blobs(), shared.journal()::registry));
+            stores.storage());
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     startMonitor(monitor, health, workers);

@@ -22,6 +22,7 @@ import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.live.JournalRunStates;
 import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
+import io.trainyard.node.master.StorageService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
 import io.trainyard.node.master.TokenService;
 import io.trainyard.node.master.assessment.AssessmentService;
@@ -193,6 +194,13 @@ final class MasterStores {
         retention(),
         new BlobsReferencedByRuns(shared.journal(), JOURNAL_TIMEOUT),
         shared.clock());
+  }
+
+  StorageService storage() {
+    return new StorageService(
+        shared.blobs(),
+        shared.journal()::registry,
+        () -> retention().awaitingDeletion(referencedBlobs()));
   }
 
   private List<Supplier<Set<String>>> referencedBlobs() {

@@ -14,7 +14,12 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.Node;
+import javafx.scene.control.Alert;
+import javafx.scene.control.ButtonBar.ButtonData;
+import javafx.scene.control.ButtonType;
 import javafx.stage.FileChooser;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 
 /** Backs up and restores, after it has said the size. For the JavaFX thread. */
 record BackupActions(PageContext context, LocalComputer local, Node over) {
@@ -55,23 +60,44 @@ record BackupActions(PageContext context, LocalComputer local, Node over) {
 
   void restore() {
     String title = title("computers.restore");
-    File file = FileChoosers.open(FileChoosers.file(title), over.getScene().getWindow());
+    File file = chooseBackup(title);
     if (file != null) {
       context.run(
           title,
           progress -> new Restore(local.home(), file.toPath()).check(),
-          manifest -> restore(file.toPath(), manifest));
+          backup -> restore(file.toPath(), backup));
     }
   }
 
-  private void restore(Path file, Backup.Manifest manifest) {
+  /** No dialog of the system offers both files and folders. Null if the user cancels. */
+  private @Nullable File chooseBackup(String title) {
+    Window window = over.getScene().getWindow();
+    Alert question =
+        ConfirmationDialogs.plainQuestion(
+            texts(),
+            title,
+            texts().get("computers.restore.which"),
+            texts().get("computers.backup.where"));
+    ButtonType folder = new ButtonType(texts().get("computers.restore.folder"), ButtonData.OTHER);
+    question.getButtonTypes().add(folder);
+    question.initOwner(window);
+    ButtonType answer = question.showAndWait().orElse(ButtonType.CANCEL);
+    if (answer.equals(folder)) {
+      return FileChoosers.folder(title, window);
+    }
+    return ConfirmationDialogs.isYes(answer)
+        ? FileChoosers.open(FileChoosers.file(title), window)
+        : null;
+  }
+
+  private void restore(Path file, Restore.Summary backup) {
     String title = title("computers.restore");
     String text =
         texts()
             .get(
                 "computers.restore.sure",
-                texts().formats().dayAndTime(manifest.createdAt()),
-                texts().formats().bytes(manifest.bytes()));
+                texts().formats().dayAndTime(backup.createdAt()),
+                texts().formats().bytes(backup.bytes()));
     AtomicReference<Path> former = new AtomicReference<>();
     if (ConfirmationDialogs.ask(over, texts(), title, text, title)) {
       context

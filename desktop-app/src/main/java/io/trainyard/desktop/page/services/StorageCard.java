@@ -11,7 +11,11 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.storage.FormerData;
 import io.trainyard.localcluster.storage.HomeStorage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -29,6 +33,7 @@ final class StorageCard extends TitledCard {
   private final LocalComputer local;
   private final VBox lines = new VBox(6);
   private final Button free;
+  private final Button deleteFormer;
   private boolean askedMaster;
 
   private record Measured(HomeStorage.Sizes sizes, boolean detailed) {}
@@ -40,6 +45,9 @@ final class StorageCard extends TitledCard {
     this.local = local;
     BackupActions backups = new BackupActions(context, local, this);
     free = button("free-space", "computers.storage.free", this::free);
+    deleteFormer = button("delete-former", "computers.storage.former", this::deleteFormer);
+    deleteFormer.managedProperty().bind(deleteFormer.visibleProperty());
+    deleteFormer.setVisible(false);
 
     getChildren()
         .addAll(
@@ -49,7 +57,8 @@ final class StorageCard extends TitledCard {
                 8,
                 button("back-up", "computers.backup", backups::backUp),
                 button("restore", "computers.restore", backups::restore),
-                free));
+                free,
+                deleteFormer));
     setMinHeight(USE_PREF_SIZE);
   }
 
@@ -107,6 +116,7 @@ final class StorageCard extends TitledCard {
                             part.getValue(),
                             total))
                 .toList());
+    deleteFormer.setVisible(now.sizes().former() > 0);
     free.setDisable(freeable == 0);
     free.setText(
         freeable == 0
@@ -124,6 +134,27 @@ final class StorageCard extends TitledCard {
     Label name = new Label(texts.sentences().get("space." + part));
     bar.setAccessibleText(name.getText());
     return LabelFactory.line(12, bar, size, name);
+  }
+
+  private void deleteFormer() {
+    String title = deleteFormer.getText().replace("…", "");
+    FormerData former = new FormerData(local.home());
+    context.run(title, progress -> former.folders(), folders -> delete(title, former, folders));
+  }
+
+  private void delete(String title, FormerData former, List<Path> folders) {
+    String names =
+        folders.stream().map(folder -> "\n" + folder.getFileName()).collect(Collectors.joining());
+    String text = texts.get("computers.storage.former.sure") + "\n" + names;
+    if (ConfirmationDialogs.ask(this, texts, title, text, title)) {
+      context.run(
+          title,
+          progress -> {
+            former.delete(folders);
+            return true;
+          },
+          done -> poll());
+    }
   }
 
   private void free() {

@@ -6,15 +6,14 @@ import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.download.Download;
-import io.trainyard.localcluster.control.Downtime;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Backup;
+import io.trainyard.localcluster.storage.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,22 +44,15 @@ public final class BackupCommand extends ProcessCommand {
     }
     console.print(
         "Backing up " + QuantityFormat.bytes(backup.bytes()) + ", before compression ...");
-    Downtime stopped =
-        Downtime.begin(
-            home,
-            () -> console.print("Stopping Trainyard meanwhile; runs continue afterwards ..."));
-    try (stopped) {
-      backup.write(file, Instant.now(), progress(console));
-      console.showTransient("");
-      console.print(
-          file
-              + " has "
-              + QuantityFormat.bytes(Files.size(file))
-              + ". It contains all your data, so keep it private.");
-    } finally {
-      new LocalClusterStartup(console).restart(stopped.likeBefore());
-    }
-    return ExitCode.OK;
+    Job job = backup.job(file, Instant.now(), progress(console), console::print);
+    return new JobRunner(console, home)
+        .run(job, "Stopping Trainyard meanwhile; runs continue afterwards ...", this::report);
+  }
+
+  private void report() throws IOException {
+    console.print(
+        "%s has %s. It contains all your data, so keep it private."
+            .formatted(file, QuantityFormat.bytes(Files.size(file))));
   }
 
   static Download.Progress progress(Console console) {

@@ -8,11 +8,13 @@ import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.DowntimeFile;
+import io.trainyard.localcluster.control.InterruptedWork;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.storage.HomeStorage;
+import io.trainyard.localcluster.storage.FormerData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +75,7 @@ public final class DownCommand extends ProcessCommand {
         purged.folders().isEmpty() && cluster.kind() != null
             ? "The chosen mode has no data; nothing was deleted."
             : "The data of the local cluster was deleted.");
-    for (Path kept : new HomeStorage(home).leftByRestores()) {
+    for (Path kept : new FormerData(home).leftByRestores()) {
       console.print("The data in " + kept + " stays until you delete it.");
     }
   }
@@ -96,10 +98,17 @@ public final class DownCommand extends ProcessCommand {
     return console.confirm("Permanently delete " + what + "?");
   }
 
+  /** Nothing is to be started again for work that was interrupted. */
+  private int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
+    var unused = new InterruptedWork(home, console::print).settle();
+    DowntimeFile.forget(home);
+    return LocalCluster.cleanUp(home);
+  }
+
   private void stop(TrainyardHome home) throws Exception {
     LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(home));
     if (!end.isNeeded()) {
-      int leftovers = LocalCluster.cleanUp(home);
+      int leftovers = cleanUp(home);
       console.print(
           leftovers == 0
               ? "The local cluster is not running."
@@ -112,7 +121,7 @@ public final class DownCommand extends ProcessCommand {
     String what = joined ? "this computer's workers" : LocalClusterStatusPrinter.name(embedded);
     console.print("Stopping " + what + " ...");
     end.shutDown();
-    LocalCluster.cleanUp(home);
+    cleanUp(home);
     console.print(
         joined
             ? "This computer's workers have stopped; the shared cluster goes on without them."

@@ -5,10 +5,8 @@ import io.trainyard.cli.Console;
 import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.localcluster.control.Downtime;
-import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.storage.Backup;
+import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.storage.Restore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,34 +38,21 @@ public final class RestoreCommand extends ProcessCommand {
     }
     TrainyardHome home = console.ownHome();
     Restore restore = new Restore(home, file);
-    Backup.Manifest manifest = restore.check();
+    Restore.Summary backup = restore.check();
     console.print(
         "The backup of %s has %s."
             .formatted(
-                manifest.createdAt().atZone(ZoneId.systemDefault()).toLocalDate(),
-                QuantityFormat.bytes(manifest.bytes())));
+                backup.createdAt().atZone(ZoneId.systemDefault()).toLocalDate(),
+                QuantityFormat.bytes(backup.bytes())));
     if (!yes && !console.confirm("Put it in place of the data in " + home.folder() + "?")) {
       console.print("Nothing has changed; --yes restores without this question.");
       return ExitCode.SOFTWARE;
     }
-    restore.unpack(BackupCommand.progress(console));
-    console.showTransient("");
-    Downtime stopped = Downtime.begin(home, () -> console.print("Stopping Trainyard ..."));
-    try (stopped) {
-      console.print(
-          "Restored. The former data stays in "
-              + restore.replace(Instant.now())
-              + " until you delete it.");
-    }
-    // The backup may be of the other mode.
-    new LocalClusterStartup(console)
-        .restart(
-            stopped
-                .likeBefore()
-                .map(
-                    before ->
-                        SupervisorOptions.ofHome(home, before.ports())
-                            .withThreads(before.threads())));
-    return ExitCode.OK;
+    Job job = restore.job(Instant.now(), BackupCommand.progress(console));
+    return new JobRunner(console, home)
+        .run(
+            job,
+            "Stopping Trainyard ...",
+            () -> console.print("Restored. " + job.commit().result(home)));
   }
 }

@@ -33,8 +33,10 @@ public final class RotateCommand extends ProcessCommand {
               + " replace.");
     }
     boolean shared = new LocalSecrets(home).areShared();
-    Downtime stopped = Downtime.begin(home, () -> console.print("Stopping the local cluster ..."));
+    Downtime stopped =
+        new Downtime(home, () -> console.print("Stopping the local cluster ..."), console::print);
     try (stopped) {
+      stopped.stop();
       new LocalSecrets(home).replace();
     }
     console.print("The access token and the password are new; `trainyard token` prints the token.");

@@ -29,6 +29,7 @@ final class StartProgressPrinter implements LocalStart.Listener {
   private @Nullable TransferProgressLine download;
   private Instant startedAt = Instant.now();
   private volatile boolean following;
+  private volatile boolean stopped;
 
   StartProgressPrinter(Console console) {
     this.console = console;
@@ -46,7 +47,13 @@ final class StartProgressPrinter implements LocalStart.Listener {
   }
 
   @Override
+  public void note(String sentence) {
+    print(Words.safe(sentence));
+  }
+
+  @Override
   public void stopping(LocalClusterStatus other) {
+    stopped = true;
     print(
         "Stopping "
             + LocalClusterStatusPrinter.name(other.isEmbedded())
@@ -118,6 +125,8 @@ final class StartProgressPrinter implements LocalStart.Listener {
       console.print(
           "\nThe local cluster continues to start in the background. `trainyard status` shows its"
               + " progress; `trainyard down` stops it.");
+    } else if (stopped) {
+      console.print("\nTrainyard was stopped, and no data has changed; type `trainyard start`.");
     }
   }
 

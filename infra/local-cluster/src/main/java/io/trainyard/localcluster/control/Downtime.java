@@ -2,79 +2,132 @@ package io.trainyard.localcluster.control;
 
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
-import io.trainyard.localcluster.Service;
-import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.launch.ThreadLimit;
-import io.trainyard.localcluster.port.RequestedPorts;
-import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.storage.Job;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Keeps a home stopped while its files change or are copied, and keeps other commands from starting
- * it. For one thread.
+ * it. It records how far it has come, for {@link InterruptedWork}. For one thread.
  */
 public final class Downtime implements AutoCloseable {
   private final TrainyardHome home;
+  private final Runnable stopping;
+  private final InterruptedWork interrupted;
   private final HomeLock starts;
-  private final Optional<LocalClusterStatus> before;
-
-  private Downtime(TrainyardHome home, HomeLock starts, Optional<LocalClusterStatus> before) {
-    this.home = home;
-    this.starts = starts;
-    this.before = before;
-  }
-
-  /** Returns when all has stopped. The listener is called before that, if anything runs. */
-  public static Downtime begin(TrainyardHome home, Runnable stopping)
-      throws IOException, InterruptedException {
-    SupervisorClient supervisor = new SupervisorClient(home);
-    HomeLock starts = HomeLock.againstStarts(home);
-    try {
-      Optional<LocalClusterStatus> before =
-          supervisor.status().filter(now -> now.phase().isAlive());
-      LocalClusterShutdown end = new LocalClusterShutdown(supervisor);
-      if (end.isNeeded()) {
-        stopping.run();
-        end.shutDown();
-      }
-      LocalCluster.cleanUp(home);
-      return new Downtime(home, starts, before);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      starts.close();
-      throw e;
-    }
-  }
+  private DowntimeFile state = DowntimeFile.withoutJob(null);
 
   /**
-   * Empty if nothing ran. It keeps the ports, which programs of the user and other computers know.
+   * Waits for its turn, and stops nothing yet.
+   *
+   * @param stopping is called before the stop, if anything runs
+   * @param notes receives sentences about earlier work that was interrupted
    */
-  public Optional<SupervisorOptions> likeBefore() {
-    return before.map(this::like);
+  public Downtime(TrainyardHome home, Runnable stopping, Consumer<String> notes)
+      throws IOException, InterruptedException {
+    this.home = home;
+    this.stopping = stopping;
+    this.interrupted = new InterruptedWork(home, notes);
+    this.starts = HomeLock.againstStarts(home);
   }
 
-  private SupervisorOptions like(LocalClusterStatus status) {
-    Topology kind =
-        Topology.withOwnData().stream()
-            .filter(one -> one.name().equals(status.topology()))
-            .findFirst()
-            .orElse(Topology.joined(Topology.standard().workers()));
-    Topology topology = kind.isEmbedded() ? kind : kind.withWorkers(status.workers());
-    Map<String, Integer> ports = new HashMap<>();
-    for (ServiceStatus service : status.services()) {
-      if (service.kind() != ServiceKind.TUNNEL
-          && topology.services().contains(Service.named(service.name()))) {
-        String address = service.address();
-        ports.put(service.name(), Integer.valueOf(address.substring(address.lastIndexOf(':') + 1)));
+  /** Returns when all has stopped, for work that leaves nothing to take back. */
+  public void stop() throws IOException, InterruptedException {
+    takeOver();
+    shutDown();
+  }
+
+  /** Returns once the job is finished. After a failure or an interrupt, it is taken back. */
+  public void run(Job job) throws IOException, InterruptedException {
+    takeOver();
+    try {
+      for (Job.Step step : steps(job)) {
+        step.run();
+      }
+    } catch (IOException e) {
+      if (!endEarly(job)) {
+        throw new NothingChangedException(
+            "The " + job.commit().description() + " has failed (" + e + ").", e);
+      }
+    } catch (InterruptedException | RuntimeException e) {
+      if (!endEarly(job)) {
+        throw e;
       }
     }
-    return new SupervisorOptions(home, topology, new RequestedPorts(ports, true))
-        .withThreads(status.threads() == null ? null : new ThreadLimit(status.threads()))
-        .withExtraWorkers(topology.equals(kind));
+  }
+
+  List<Job.Step> steps(Job job) {
+    List<Job.Step> steps = new ArrayList<>();
+    steps.add(() -> record(state.with(job.commit(), false)));
+    steps.add(job.whileRunning());
+    steps.add(this::shutDown);
+    steps.addAll(job.whileStopped());
+    steps.add(() -> record(state.with(job.commit(), true)));
+    steps.addAll(job.commit().finish(home));
+    steps.add(() -> DowntimeFile.withoutJob(state.restart()).write(home));
+    return steps;
+  }
+
+  /** Returns whether the job was finished all the same. An interrupt must not cancel this. */
+  private boolean endEarly(Job job) throws InterruptedException {
+    boolean cancelled = Thread.interrupted();
+    try {
+      return interrupted.end(state, job.commit()).finished();
+    } finally {
+      if (cancelled) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Owes the restart that an interrupted predecessor has owed. */
+  private void takeOver() throws IOException, InterruptedException {
+    state = DowntimeFile.withoutJob(interrupted.settle().orElse(null));
+  }
+
+  /** The state comes first, because a write that fails may still have replaced the file. */
+  private void record(DowntimeFile next) throws IOException {
+    state = next;
+    next.write(home);
+  }
+
+  private void shutDown() throws IOException, InterruptedException {
+    SupervisorClient supervisor = new SupervisorClient(home);
+    Optional<LocalClusterStatus> running = afterMove(supervisor);
+    if (running.isPresent()) {
+      record(state.with(Restart.like(running.get())));
+    }
+    LocalClusterShutdown end = new LocalClusterShutdown(supervisor);
+    if (end.isNeeded()) {
+      stopping.run();
+      end.shutDown();
+    }
+    LocalCluster.cleanUp(home);
+  }
+
+  /** A stop would cancel a move that another command has begun. */
+  private static Optional<LocalClusterStatus> afterMove(SupervisorClient supervisor)
+      throws IOException, InterruptedException {
+    StatusWatch watch = supervisor.watch();
+    Optional<LocalClusterStatus> now = supervisor.status();
+    while (now.flatMap(LocalClusterStatus::move).isPresent()) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      now = watch.next(Duration.ofSeconds(1));
+    }
+    return now.filter(status -> status.phase().isAlive());
+  }
+
+  /** Empty if nothing was stopped. */
+  public Optional<SupervisorOptions> likeBefore() {
+    return Optional.ofNullable(state.restart()).map(restart -> restart.options(home));
   }
 
   @Override

@@ -39,6 +39,9 @@ public final class LocalStart {
     /** Only if a cluster must run and this computer lacks the Java for Cassandra. */
     default void downloadingJava(long bytes, long of) {}
 
+    /** Says what has become of a backup, a restore or a move that was interrupted. */
+    default void note(String sentence) {}
+
     /** All checks have passed, and the other mode stops now. */
     default void stopping(LocalClusterStatus other) {}
 
@@ -83,6 +86,11 @@ public final class LocalStart {
     return follow();
   }
 
+  /** The same, but it returns as soon as the supervisor runs. */
+  public void launch() throws IOException, InterruptedException {
+    inTurn(() -> launchIfNeeded(Map.of()));
+  }
+
   private interface Turn {
     void take() throws IOException, InterruptedException;
   }
@@ -100,19 +108,30 @@ public final class LocalStart {
   private void launchIfNeeded(Map<String, String> defaults)
       throws IOException, InterruptedException {
     Optional<LocalClusterStatus> running = supervisor.status().filter(now -> now.phase().isAlive());
-    if (running.filter(wanted::accepts).isPresent()) {
-      return;
-    }
     if (running.isEmpty()) {
       // One that has failed or is stopping may still change the folders.
       new LocalClusterShutdown(supervisor).shutDown();
     }
+    var unused = new InterruptedWork(wanted.home(), listener::note).settle();
+    if (running.filter(wanted::accepts).isEmpty()) {
+      try {
+        replace(running, defaults);
+      } finally {
+        // Also after a refusal, which every later command would repeat otherwise.
+        DowntimeFile.forget(wanted.home());
+      }
+    }
+  }
+
+  private void replace(Optional<LocalClusterStatus> running, Map<String, String> defaults)
+      throws IOException, InterruptedException {
     StartPlan plan = wanted.plan();
     plan.check();
     SystemRequirements.prepare(plan.services(), environment, listener::downloadingJava);
     if (running.isPresent()) {
       checkRedis(plan);
       listener.stopping(running.get());
+      DowntimeFile.withoutJob(Restart.like(running.get())).write(wanted.home());
       new LocalClusterShutdown(supervisor).shutDown();
     }
     listener.launching(wanted.plan());

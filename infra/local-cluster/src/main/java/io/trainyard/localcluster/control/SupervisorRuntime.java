@@ -233,7 +233,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
   private LocalClusterPhase phase(@Nullable Snapshot now) {
     if (failure != null) {
       return LocalClusterPhase.FAILED;
-    } else if (stopping) {
+    } else if (stopping || stopRequested.isDone()) {
       return LocalClusterPhase.STOPPING;
     }
     // Reports FAILED only once the reason is known, which is a moment later.

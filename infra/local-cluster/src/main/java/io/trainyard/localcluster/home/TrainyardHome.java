@@ -22,9 +22,15 @@ public record TrainyardHome(Path folder) {
    * @throws LocalClusterException if the folder cannot be written
    */
   public static TrainyardHome open(Map<String, String> environment) {
+    return open(namedIn(environment).folder());
+  }
+
+  /** The same, but it creates nothing. */
+  public static TrainyardHome namedIn(Map<String, String> environment) {
     String named = environment.getOrDefault("TRAINYARD_HOME", "");
-    return open(
-        named.isBlank() ? Path.of(System.getProperty("user.home"), ".trainyard") : Path.of(named));
+    Path folder =
+        named.isBlank() ? Path.of(System.getProperty("user.home"), ".trainyard") : Path.of(named);
+    return new TrainyardHome(folder.toAbsolutePath().normalize());
   }
 
   /**
@@ -119,6 +125,11 @@ public record TrainyardHome(Path folder) {
   /** The lock of a command or window while it replaces or launches the supervisor. */
   public Path launchLock() {
     return folder.resolve("launch.lock");
+  }
+
+  /** Exists from the start of a backup or a restore until Trainyard runs again. */
+  public Path downtimeFile() {
+    return folder.resolve("downtime.json");
   }
 
   /** What the last move between the modes has logged. */

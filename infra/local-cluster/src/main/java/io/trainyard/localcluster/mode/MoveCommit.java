@@ -81,6 +81,21 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
     PatientFiles.deleteTree(trash(home));
   }
 
+  /** Whether a move is under way, or was interrupted. One that has failed leaves only its logs. */
+  public static boolean isUnfinished(TrainyardHome home) {
+    return LocalClusterFolder.ofMove(home).hasData()
+        || Files.exists(file(home))
+        || Files.exists(trash(home));
+  }
+
+  /** Sentences for the user about what {@link #recover} makes of an unfinished move. */
+  public static String outcome(TrainyardHome home) {
+    boolean finished = pending(home).isPresent() || Files.exists(trash(home));
+    return "A move between the modes was interrupted, and has now been %s. The data is in %s."
+        .formatted(
+            finished ? "finished" : "taken back", HomeMode.of(home).topology().description());
+  }
+
   /**
    * The move that is committed but not complete. It needs exactly one copy: an earlier version,
    * which knows no moves, may have purged it, or have started a cluster in its place.

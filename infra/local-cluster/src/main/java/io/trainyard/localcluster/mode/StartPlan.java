@@ -2,6 +2,7 @@ package io.trainyard.localcluster.mode;
 
 import io.trainyard.localcluster.ByteSize;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.FileTree;
@@ -70,13 +71,14 @@ public record StartPlan(
     long needed =
         2 * size(folder) / from.replicationFactor() * topology.replicationFactor() + SPARE_BYTES;
     if (freeBytes < needed) {
-      throw new LocalClusterException(
-          "Moving the data to %s needs %s of free space in %s, but there is only %s. Nothing was changed."
+      throw new NothingChangedException(
+          "Moving the data to %s needs %s of free space in %s, but there is only %s."
               .formatted(
                   topology.description(),
                   ByteSize.text(needed),
                   mode.home().folder(),
-                  ByteSize.text(freeBytes)));
+                  ByteSize.text(freeBytes)),
+          null);
     }
   }
 

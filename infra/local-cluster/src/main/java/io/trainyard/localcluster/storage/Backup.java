@@ -4,9 +4,9 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.internal.file.OwnerOnly;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.ByteSize;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.HomeMode;
@@ -17,31 +17,31 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Copies a home into a ZIP file, without what a start creates or fetches again. Blocking. */
 public record Backup(TrainyardHome home) {
-  /** The first entry. */
   static final String MANIFEST = "trainyard-backup.json";
 
   static final int FORMAT = 1;
 
   /**
-   * By their paths in the home. All else stays out: files of the user's own, and the access token
-   * and the sharing, so that a restore lets nobody back in.
+   * The names in the home. All else stays out: files of the user's own, and the access token and
+   * the sharing, so that a restore lets nobody back in.
    */
-  private static final Pattern INCLUDED =
-      Pattern.compile("box-(embedded|default|full)(/.*)?|desktop\\.json");
+  static final List<String> ROOTS =
+      List.of("box-embedded", "box-default", "box-full", "desktop.json");
 
   private static final Pattern EXCLUDED =
       Pattern.compile("box-\\w+/((log|scratch)(/.*)?|(processes|shared)\\.json)");
@@ -51,22 +51,20 @@ public record Backup(TrainyardHome home) {
    *
    * @param protocol the newest that the version which has written the data knows
    * @param bytes of all files before they were compressed
+   * @param checksum the sum of the CRC-32 of all files, which outlives unpacking; null in 0.5.0
    */
-  public record Manifest(int format, int protocol, Instant createdAt, long bytes) {}
+  public record Manifest(
+      int format, int protocol, Instant createdAt, long bytes, @Nullable Long checksum) {}
 
   static boolean covers(String path) {
-    return INCLUDED.matcher(path).matches() && !EXCLUDED.matcher(path).matches();
+    return ROOTS.contains(path.split("/", 2)[0]) && !EXCLUDED.matcher(path).matches();
   }
 
   /** Before compression. Roughly, while Trainyard runs. */
   public long bytes() throws IOException {
-    return bytes(file -> !HomeStorage.isSparse(file));
-  }
-
-  private long bytes(Predicate<Path> counted) throws IOException {
     return entries().stream()
         .filter(Files::isRegularFile)
-        .filter(counted)
+        .filter(file -> !HomeStorage.isSparse(file.toString()))
         .mapToLong(file -> file.toFile().length())
         .sum();
   }
@@ -93,43 +91,55 @@ public record Backup(TrainyardHome home) {
   static void requireRoom(Path folder, long bytes) throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (free < bytes) {
-      throw new LocalClusterException(
+      throw new NothingChangedException(
           "This needs %s on the disk of %s, and only %s are free."
-              .formatted(ByteSize.text(bytes), folder, ByteSize.text(free)));
+              .formatted(ByteSize.text(bytes), folder, ByteSize.text(free)),
+          null);
     }
   }
 
   /**
-   * Needs a {@link Downtime}. The file has secrets, so only its owner can read it. An interrupt
-   * cancels.
+   * The file has secrets, so only its owner can read it. An interrupt cancels.
+   *
+   * @param warnings receives a sentence if the disk cannot keep others from reading it
    */
-  public void write(Path file, Instant now, Download.Progress progress) throws IOException {
-    Path part =
-        Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".part");
-    try {
-      OwnerOnly.restrict(part);
-      try (FileOutputStream out = new FileOutputStream(part.toFile());
-          ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
-        writeEntries(
-            zip,
-            new Manifest(FORMAT, RecordCodec.NEWEST_PROTOCOL, now, bytes(any -> true)),
-            progress);
-        zip.finish();
-        zip.flush();
-        out.getFD().sync();
-      }
-      PatientFiles.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      PatientFiles.delete(part);
+  public Job job(Path file, Instant now, Download.Progress progress, Consumer<String> warnings) {
+    Path target = file.toAbsolutePath();
+    Path part = Path.of(target + "." + uniqueNumber() + ".part");
+    return new Job(
+        () -> {
+          if (!OwnerOnly.create(part)) {
+            warnings.accept(
+                "The disk of %s keeps no permissions, so all who can open that folder can read the backup."
+                    .formatted(target.getParent()));
+          }
+        },
+        List.of(() -> write(part, now, progress)),
+        new BackupCommit(part.toString(), target.toString()));
+  }
+
+  static int uniqueNumber() {
+    return ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+  }
+
+  private void write(Path part, Instant now, Download.Progress progress) throws IOException {
+    try (FileOutputStream out = new FileOutputStream(part.toFile());
+        ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
+      zip.setLevel(Deflater.BEST_SPEED);
+      Copier copier = new Copier(bytes(), progress);
+      long checksum = writeEntries(zip, copier);
+      zip.putNextEntry(new ZipEntry(MANIFEST));
+      zip.write(
+          Json.bytes(
+              new Manifest(FORMAT, RecordCodec.NEWEST_PROTOCOL, now, copier.copied(), checksum)));
+      zip.finish();
+      zip.flush();
+      out.getFD().sync();
     }
   }
 
-  private void writeEntries(ZipOutputStream zip, Manifest manifest, Download.Progress progress)
-      throws IOException {
-    zip.setLevel(Deflater.BEST_SPEED);
-    zip.putNextEntry(new ZipEntry(MANIFEST));
-    zip.write(Json.bytes(manifest));
-    Copier copier = new Copier(manifest.bytes(), progress);
+  private long writeEntries(ZipOutputStream zip, Copier copier) throws IOException {
+    long checksum = 0;
     for (Path path : entries()) {
       boolean folder = Files.isDirectory(path);
       ZipEntry entry = new ZipEntry(nameOf(path) + (folder ? "/" : ""));
@@ -137,10 +147,11 @@ public record Backup(TrainyardHome home) {
       zip.putNextEntry(entry.setLastModifiedTime(Files.getLastModifiedTime(path)));
       if (!folder) {
         try (InputStream in = Files.newInputStream(path)) {
-          copier.copy(in, zip);
+          checksum += copier.copy(entry.getName(), Files.size(path), in, zip::write);
         }
       }
     }
+    return checksum;
   }
 
   private List<Path> entries() throws IOException {
@@ -151,13 +162,17 @@ public record Backup(TrainyardHome home) {
 
   private void addEntries(Path folder, List<Path> all) throws IOException {
     try (Stream<Path> entries = Files.list(folder)) {
-      for (Path entry : entries.filter(path -> covers(nameOf(path))).sorted().toList()) {
+      for (Path entry : entries.filter(this::isBackedUp).sorted().toList()) {
         all.add(entry);
         if (Files.isDirectory(entry)) {
           addEntries(entry, all);
         }
       }
     }
+  }
+
+  private boolean isBackedUp(Path path) {
+    return covers(nameOf(path)) && !BackupSource.isClutter(nameOf(path));
   }
 
   private String nameOf(Path path) {

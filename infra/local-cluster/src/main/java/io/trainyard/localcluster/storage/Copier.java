@@ -4,7 +4,7 @@ import io.trainyard.contract.download.Download;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 
 /** Copies the files of a backup, reports the progress of all, and ends at an interrupt. */
@@ -13,29 +13,45 @@ final class Copier {
   private final Download.Progress progress;
   private final byte[] buffer = new byte[1 << 20];
   private long done;
+  private long copied;
 
+  interface Target {
+    void write(byte[] bytes, int offset, int count) throws IOException;
+  }
+
+  /** The total leaves out the sparse files, as all sizes that users see. */
   Copier(long total, Download.Progress progress) {
     this.total = total;
     this.progress = progress;
   }
 
-  void copy(InputStream in, OutputStream out) throws IOException {
-    for (int count = in.readNBytes(buffer, 0, buffer.length);
-        count > 0;
-        count = in.readNBytes(buffer, 0, buffer.length)) {
-      done += count;
-      if (done > total) {
+  /** Returns the CRC-32 of the file. */
+  long copy(String name, long bytes, InputStream in, Target out) throws IOException {
+    CRC32 crc = new CRC32();
+    long left = bytes;
+    for (int count = fill(in); count > 0; count = fill(in)) {
+      left -= count;
+      if (left < 0) {
         throw new ZipException("its files are larger than it says");
       }
       out.write(buffer, 0, count);
+      crc.update(buffer, 0, count);
+      copied += count;
+      done += HomeStorage.isSparse(name) ? 0 : count;
       progress.received(done, total);
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedIOException("cancelled");
-      }
     }
+    return crc.getValue();
   }
 
-  boolean isComplete() {
-    return done == total;
+  /** The bytes of all files so far, also of the sparse ones. */
+  long copied() {
+    return copied;
+  }
+
+  private int fill(InputStream in) throws IOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("cancelled");
+    }
+    return in.readNBytes(buffer, 0, buffer.length);
   }
 }

@@ -3,7 +3,9 @@ package io.trainyard.localcluster.storage;
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -11,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -33,13 +37,15 @@ public record HomeStorage(TrainyardHome home) {
   /** Of unfinished downloads and copies, and their locks. */
   private static final Pattern IN_USE = Pattern.compile(".*\\.(part|copy|lock|tmp)");
 
-  /** The kinds of files. Only a running master can tell the first five from the sixth. */
+  /** The kinds of files. Without a running master, all current data counts as DATABASES. */
   public enum Part {
     DATASETS,
     MODELS,
     CHECKPOINTS,
     ENCODERS,
     UNUSED_ENCODERS,
+    DELETED,
+    COMMIT_LOG,
     DATABASES,
     COPIES,
     OLD_DATA,
@@ -57,6 +63,11 @@ public record HomeStorage(TrainyardHome home) {
       return parts.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Of the {@link FormerData}. */
+    public long former() {
+      return parts.getOrDefault(Part.OLD_DATA, 0L);
+    }
+
     public long freeable() {
       return parts.entrySet().stream()
           .filter(part -> part.getKey().canBeFreed())
@@ -69,55 +80,46 @@ public record HomeStorage(TrainyardHome home) {
   public Sizes measure(@Nullable StorageReport stored) throws IOException {
     Map<Part, Long> parts = new EnumMap<>(Part.class);
     if (stored != null) {
-      parts.putAll(
-          Map.of(
-              Part.DATASETS,
-              stored.datasetBytes(),
-              Part.MODELS,
-              stored.modelBytes(),
-              Part.CHECKPOINTS,
-              stored.checkpointBytes(),
-              Part.ENCODERS,
-              stored.encoderBytes(),
-              Part.UNUSED_ENCODERS,
-              stored.unusedEncoderBytes()));
+      addStored(stored, parts);
     }
+    FormerData former = new FormerData(home);
     long data =
         Topology.withOwnData().stream()
             .mapToLong(topology -> bytesOf(LocalClusterFolder.of(home, topology).data()))
             .sum();
-    parts.put(Part.DATABASES, data - new Sizes(parts).total());
-    parts.put(Part.COPIES, copies().stream().mapToLong(HomeStorage::bytesOf).sum());
-    try (Stream<Path> entries = Files.list(home.folder())) {
-      parts.put(
-          Part.OLD_DATA, entries.filter(HomeStorage::isOld).mapToLong(HomeStorage::bytesOf).sum());
-    }
+    parts.put(Part.DATABASES, data - bytesOf(former.databases()) - new Sizes(parts).total());
+    parts.put(Part.COPIES, bytesOf(copies()));
+    parts.put(Part.OLD_DATA, bytesOf(former.folders()));
     parts.put(Part.PROGRAM, bytesOf(home.folder().toRealPath()) - new Sizes(parts).total());
     parts.values().removeIf(bytes -> bytes <= 0);
     return new Sizes(parts);
   }
 
-  /** Data that a start or a restore has moved aside. Only the user deletes it. */
-  static boolean isOld(Path entry) {
-    String name = entry.getFileName().toString();
-    return name.matches("box-.*\\.old-.*")
-        || name.startsWith(Restore.BEFORE)
-        || name.equals(Restore.UNPACKED);
+  private void addStored(StorageReport stored, Map<Part, Long> parts) throws IOException {
+    parts.put(Part.DATASETS, stored.datasetBytes());
+    parts.put(Part.MODELS, stored.modelBytes());
+    parts.put(Part.CHECKPOINTS, stored.checkpointBytes());
+    parts.put(Part.ENCODERS, stored.encoderBytes());
+    parts.put(Part.UNUSED_ENCODERS, stored.unusedEncoderBytes());
+    parts.put(Part.DELETED, Objects.requireNonNullElse(stored.deletedBytes(), 0L));
+    CassandraSpace space = CassandraSpace.of(home, running(), new Sizes(parts).total());
+    parts.merge(Part.DELETED, space.deleted(), Long::sum);
+    parts.put(Part.COMMIT_LOG, space.commitLog());
   }
 
-  /** A running Kafka gives each index a length of 10 MB, which takes almost no space. */
-  static boolean isSparse(Path file) {
-    return file.toString().endsWith(".index") || file.toString().endsWith(".timeindex");
+  /** The master reports only on the data that it runs on, and a home may have other data too. */
+  private Topology running() throws IOException {
+    String name =
+        Files.exists(home.clusterFile()) ? ClusterFile.read(home.clusterFile()).topology() : "";
+    return Topology.withOwnData().stream()
+        .filter(topology -> topology.name().equals(name))
+        .findFirst()
+        .orElseGet(HomeMode.of(home)::topology);
   }
 
-  /** What restores have moved aside, or left unfinished. */
-  public List<Path> leftByRestores() throws IOException {
-    try (Stream<Path> entries = Files.list(home.folder())) {
-      return entries
-          .filter(entry -> isOld(entry) && !entry.getFileName().toString().startsWith("box-"))
-          .sorted()
-          .toList();
-    }
+  /** Until it stops in order, Kafka gives each index 10 MB, which take almost no space. */
+  static boolean isSparse(String file) {
+    return file.endsWith(".index") || file.endsWith(".timeindex");
   }
 
   /** Deletes the {@link Part#COPIES}. Windows keeps those that a node has open. */
@@ -143,6 +145,10 @@ public record HomeStorage(TrainyardHome home) {
     return files;
   }
 
+  public static long bytesOf(Collection<Path> roots) {
+    return roots.stream().mapToLong(HomeStorage::bytesOf).sum();
+  }
+
   /** Of a file, or of all files in a folder; 0 if it is missing. Follows no link. */
   public static long bytesOf(Path root) {
     AtomicLong sum = new AtomicLong();
@@ -156,7 +162,7 @@ public record HomeStorage(TrainyardHome home) {
       BasicFileAttributes attributes =
           Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (attributes.isRegularFile()) {
-        visitor.accept(path, isSparse(path) ? 0 : attributes.size());
+        visitor.accept(path, isSparse(path.toString()) ? 0 : attributes.size());
       } else if (attributes.isDirectory()) {
         try (Stream<Path> entries = Files.list(path)) {
           entries.forEach(entry -> walk(entry, visitor));

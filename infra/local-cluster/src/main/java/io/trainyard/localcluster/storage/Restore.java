@@ -4,177 +4,164 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.download.Download;
-import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.storage.BackupSource.Entry;
 import java.io.EOFException;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.ZipEntry;
+import java.util.function.Predicate;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
-/** Replaces the data of a home by that of a {@link Backup}, and deletes nothing. Blocking. */
+/**
+ * Replaces the data of a home by that of a {@link Backup}, and deletes nothing. Blocking.
+ *
+ * @param file what {@link BackupSource#open} takes
+ */
 public record Restore(TrainyardHome home, Path file) {
   static final String BEFORE = "before-restore-";
   static final String UNPACKED = "restoring";
-  private static final int LONGEST_MANIFEST = 10_000;
+  private static final int MAX_MANIFEST_BYTES = 10_000;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-  /** Refuses a file that is no backup, is too new, or has no room. */
-  public Backup.Manifest check() throws IOException {
-    Backup.Manifest manifest = manifest();
-    if (manifest.format() > Backup.FORMAT || manifest.protocol() > RecordCodec.NEWEST_PROTOCOL) {
-      throw new LocalClusterException(
-          "A newer version of Trainyard has made this backup; upgrade first.");
+  /**
+   * What the user is told first.
+   *
+   * @param bytes that the restored data takes on the disk
+   */
+  public record Summary(Instant createdAt, long bytes) {}
+
+  private record Content(Backup.Manifest manifest, List<Entry> entries) {
+    long bytes() {
+      return sum(entries, entry -> !HomeStorage.isSparse(entry.name()));
     }
-    Backup.requireRoom(home.folder(), manifest.bytes());
-    return manifest;
   }
 
-  private Backup.Manifest manifest() {
-    try (ZipFile zip = new ZipFile(file.toFile())) {
-      ZipEntry entry = zip.getEntry(Backup.MANIFEST);
-      if (entry == null) {
-        throw new LocalClusterException(
-            file + " is no backup of Trainyard. For an export, use `trainyard import`.");
-      }
-      if (SystemRequirements.isWindows() && zip.getEntry("box-embedded/") == null) {
-        throw new LocalClusterException(
-            "This is the backup of a cluster, which Windows cannot run. Restore it on Linux or macOS, and bring its runs here with `trainyard export`.");
-      }
-      return Json.read(
-          zip.getInputStream(entry).readNBytes(LONGEST_MANIFEST), Backup.Manifest.class);
+  static Path unpacked(TrainyardHome home) {
+    return home.folder().resolve(UNPACKED);
+  }
+
+  /** Refuses what is no backup, is incomplete or too new, or has no room. */
+  public Summary check() throws IOException {
+    try (BackupSource source = open()) {
+      Content content = read(source);
+      Backup.requireRoom(home.folder(), content.bytes());
+      return new Summary(content.manifest().createdAt(), content.bytes());
+    }
+  }
+
+  /** Unpacks and verifies all files beside the data, while Trainyard may still run. */
+  public Job job(Instant now, Download.Progress progress) {
+    String former = BEFORE + STAMP.format(now) + "-" + Backup.uniqueNumber();
+    RestoreCommit commit = new RestoreCommit(former);
+    return new Job(() -> unpack(progress), commit.moveAside(home), commit);
+  }
+
+  private void unpack(Download.Progress progress) throws IOException {
+    try (BackupSource source = open()) {
+      Content content = read(source);
+      PatientFiles.deleteTree(unpacked(home));
+      Backup.requireRoom(home.folder(), content.bytes());
+      PrivateFolder.create(unpacked(home));
+      new BackupUnpacker(unpacked(home), content.manifest(), new Copier(content.bytes(), progress))
+          .unpack(content.entries());
+    } catch (ZipException | EOFException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private BackupSource open() {
+    try {
+      return BackupSource.open(file);
     } catch (IOException e) {
       throw unreadable(e);
     }
   }
 
-  /** Unpacks and verifies all files beside the data, while Trainyard may still run. */
-  public void unpack(Download.Progress progress) throws IOException {
-    Copier copier = new Copier(check().bytes(), progress);
-    PatientFiles.deleteTree(unpacked());
-    PrivateFolder.create(unpacked());
-    try (ZipFile zip = new ZipFile(file.toFile())) {
-      for (ZipEntry entry : Collections.list(zip.entries())) {
-        if (!entry.getName().equals(Backup.MANIFEST)) {
-          unpack(zip, entry, copier);
-        }
-      }
-      if (!copier.isComplete()) {
-        throw new ZipException("files are missing");
-      }
-    } catch (IOException | RuntimeException e) {
-      PatientFiles.deleteTree(unpacked());
-      if (e instanceof ZipException || e instanceof EOFException) {
-        throw unreadable(e);
-      }
-      throw e;
-    }
-  }
-
-  private void unpack(ZipFile zip, ZipEntry entry, Copier copier) throws IOException {
-    String name = entry.getName();
-    if (!Backup.covers(name)
-        || name.contains("\\")
-        || List.of(name.split("/", -1)).contains("..")) {
-      throw new ZipException("it has the foreign file " + Words.printable(name));
-    }
-    Path target = unpacked().resolve(name);
-    Files.createDirectories(entry.isDirectory() ? target : target.getParent());
-    if (!entry.isDirectory()) {
-      try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32());
-          FileOutputStream out = new FileOutputStream(target.toFile())) {
-        copier.copy(in, out);
-        out.getFD().sync();
-        if (in.getChecksum().getValue() != entry.getCrc()) {
-          throw new ZipException(Words.printable(name) + " is damaged");
-        }
-      }
-      Files.setLastModifiedTime(target, entry.getLastModifiedTime());
-    }
-  }
-
-  /**
-   * Needs a {@link Downtime}, after {@link #unpack}. Ends the sharing, since the backup does not
-   * know who has lost access since.
-   *
-   * @return the folder with what the home had before
-   */
-  public Path replace(Instant now) throws IOException {
-    Path before = Files.createTempDirectory(home.folder(), BEFORE + STAMP.format(now) + "-");
-    OwnerOnly.restrict(before);
-    LocalSecrets secrets = new LocalSecrets(home);
-    boolean shared = secrets.areShared();
-    Deque<Move> done = new ArrayDeque<>();
+  private Content read(BackupSource source) {
     try {
-      moveAll(home.folder(), before, done);
-      moveAll(unpacked(), home.folder(), done);
-    } catch (IOException e) {
-      throw undo(done, before, e);
-    }
-    secrets.replace(shared);
-    PatientFiles.deleteTree(unpacked());
-    return before;
-  }
-
-  private record Move(Path from, Path to) {}
-
-  private static void moveAll(Path from, Path to, Deque<Move> done) throws IOException {
-    for (Path entry : covered(from)) {
-      Move move = new Move(entry, to.resolve(entry.getFileName()));
-      OwnerOnly.restrict(entry);
-      PatientFiles.move(move.from(), move.to());
-      done.push(move);
-    }
-  }
-
-  private LocalClusterException undo(Deque<Move> done, Path before, IOException cause) {
-    String failed = "The data cannot be replaced (" + cause + "). ";
-    try {
-      for (Move move : done) {
-        PatientFiles.move(move.to(), move.from());
+      requireApart(source);
+      List<Entry> all = source.entries();
+      Backup.Manifest manifest = manifest(all);
+      List<Entry> rest = all.stream().filter(Predicate.not(Restore::isManifest)).toList();
+      List<Entry> own = rest.stream().filter(e -> !BackupSource.isClutter(e.name())).toList();
+      requireUsable(own);
+      // Version 0.5.0 has also backed up the clutter of a home.
+      long expected = manifest.bytes();
+      if (expected != sum(own, any -> true)
+          && expected != sum(rest, e -> Backup.covers(e.name()))) {
+        boolean larger = sum(own, any -> true) > expected;
+        throw new ZipException(larger ? "its files are larger than it says" : "files are missing");
       }
-      PatientFiles.delete(before);
-      PatientFiles.deleteTree(unpacked());
-      return new LocalClusterException(failed + "Nothing has changed.", cause);
+      return new Content(manifest, own);
     } catch (IOException e) {
-      cause.addSuppressed(e);
-      return new LocalClusterException(
-          failed + "Look for the former data in " + before + ".", cause);
+      throw unreadable(e);
     }
   }
 
-  private static List<Path> covered(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(entry -> Backup.covers(entry.getFileName().toString())).toList();
+  /** The restore would move or delete the very files that it reads. */
+  private void requireApart(BackupSource source) throws IOException {
+    Path own = home.folder().toRealPath();
+    if (file.toRealPath().startsWith(own.resolve(UNPACKED))
+        || (source instanceof BackupFolder folder && folder.root().equals(own))) {
+      throw new LocalClusterException(
+          "A backup does not belong into " + home.folder() + "; move it to another folder.");
     }
   }
 
-  private Path unpacked() {
-    return home.folder().resolve(UNPACKED);
+  private Backup.Manifest manifest(List<Entry> all) throws IOException {
+    Entry entry = all.stream().filter(Restore::isManifest).findFirst().orElseThrow(this::noBackup);
+    try (InputStream in = entry.content().open()) {
+      Backup.Manifest found = Json.read(in.readNBytes(MAX_MANIFEST_BYTES), Backup.Manifest.class);
+      if (found.format() > Backup.FORMAT || found.protocol() > RecordCodec.NEWEST_PROTOCOL) {
+        throw new LocalClusterException(
+            "A newer version of Trainyard has made this backup; upgrade first.");
+      }
+      return found;
+    }
+  }
+
+  private static boolean isManifest(Entry entry) {
+    return entry.name().equals(Backup.MANIFEST);
+  }
+
+  private static void requireUsable(List<Entry> entries) throws ZipException {
+    for (Entry entry : entries) {
+      if (!Backup.covers(entry.name()) || List.of(entry.name().split("/", -1)).contains("..")) {
+        throw new ZipException("it has the foreign file " + Words.printable(entry.name()));
+      }
+    }
+    if (SystemRequirements.isWindows()
+        && entries.stream().noneMatch(entry -> entry.name().startsWith("box-embedded"))) {
+      throw new LocalClusterException(
+          "This is the backup of a cluster, which Windows cannot run. Restore it on Linux or macOS, and bring its runs here with `trainyard export`.");
+    }
+  }
+
+  private static long sum(List<Entry> entries, Predicate<Entry> counted) {
+    return entries.stream().filter(counted).mapToLong(Entry::bytes).sum();
+  }
+
+  private LocalClusterException noBackup() {
+    return new NothingChangedException(
+        "%s is no backup of Trainyard: it has no %s. For an export, use `trainyard import`."
+            .formatted(file, Backup.MANIFEST),
+        null);
   }
 
   private LocalClusterException unreadable(Exception cause) {
     String why = Files.exists(file) ? cause.getMessage() : "there is no such file";
-    return new LocalClusterException(
-        file + " cannot be read as a backup (" + why + "). Nothing has changed.", cause);
+    return new NothingChangedException(file + " cannot be read as a backup (" + why + ").", cause);
   }
 }

@@ -2,11 +2,17 @@ package io.trainyard.localcluster.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.InterruptedWork;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.process.ProcessIdentity;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +38,7 @@ class MoveCommitTest extends HomeFixture {
   @ParameterizedTest
   @MethodSource("crashes")
   void aCrashAfterAnyStepLeavesExactlyOneCopy(int done, Topology from, Topology to)
-      throws IOException {
+      throws Exception {
     // What a failed first start has left.
     PatientFiles.deleteTree(fill(to, "nothing").data());
     crashAfter(done, from, to);
@@ -40,8 +46,12 @@ class MoveCommitTest extends HomeFixture {
     assertThat(mode().topology()).isEqualTo(expected);
     assertThat(mode().plan().notes()).isEmpty();
 
-    MoveCommit.recover(home());
+    List<String> notes = settle();
 
+    assertThat(notes).hasSize(done < STEPS ? 1 : 0);
+    String outcome = expected.equals(from) ? "taken back" : "finished";
+    assertThat(notes)
+        .allSatisfy(note -> assertThat(note).contains(outcome, expected.description()));
     assertThat(mode().topology()).isEqualTo(expected);
     assertThat(content()).isEqualTo(expected.equals(from) ? "source" : "copy");
     assertThat(names())
@@ -87,6 +97,34 @@ class MoveCommitTest extends HomeFixture {
 
     assertThat(content()).isEqualTo("copy");
     assertThat(folder.resolve("box-embedded.old-1/data/runs")).hasContent("source");
+  }
+
+  @Test
+  void leavesAMoveAloneWhileItsSupervisorLives() throws Exception {
+    crashAfter(0, Topology.embedded(), Topology.standard());
+    ProcessIdentity alive = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
+    Files.writeString(home().supervisorFile(), Json.text(Map.of("process", alive, "port", 0)));
+
+    assertThat(settle()).isEmpty();
+
+    assertThat(LocalClusterFolder.ofMove(home()).data().resolve("runs")).hasContent("copy");
+  }
+
+  @Test
+  void keepsTheLogsOfAMoveThatHasFailed() throws Exception {
+    crashAfter(0, Topology.embedded(), Topology.standard());
+    PatientFiles.deleteTree(LocalClusterFolder.ofMove(home()).data());
+
+    assertThat(settle()).isEmpty();
+
+    assertThat(LocalClusterFolder.ofMove(home()).logs()).exists();
+  }
+
+  /** Does what the next command does, and returns what it says. */
+  private List<String> settle() throws Exception {
+    List<String> notes = new ArrayList<>();
+    assertThat(new InterruptedWork(home(), notes::add).settleIfIdle()).isEmpty();
+    return notes;
   }
 
   private void crashAfter(int done, Topology from, Topology to) throws IOException {

@@ -1,52 +1,45 @@
 package io.trainyard.localcluster.storage;
 
+import static io.trainyard.localcluster.storage.Homes.BLOB;
+import static io.trainyard.localcluster.storage.Homes.NOW;
+import static io.trainyard.localcluster.storage.Homes.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalSecrets;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupTest {
-  private static final Instant NOW = Instant.parse("2026-12-01T14:03:00Z");
-  private static final String BLOB = "box-embedded/data/store/blobs/3f/3f2a";
-
   @TempDir Path folder;
 
   private TrainyardHome home(String name, String... files) throws IOException {
-    TrainyardHome home = TrainyardHome.open(folder.resolve(name));
-    for (String file : files) {
-      Files.createDirectories(home.folder().resolve(file).getParent());
-      Files.writeString(home.folder().resolve(file), name + " " + file);
-    }
-    return home;
+    return new Homes(folder).with(name, files);
   }
 
-  private Path backUp(TrainyardHome home) throws IOException {
-    Path file = folder.resolve("backup.zip");
-    new Backup(home).write(file, NOW, (done, total) -> {});
-    return file;
+  private Path backUp(TrainyardHome home) throws Exception {
+    return new Homes(folder).backUp(home);
   }
 
   @Test
-  void aRestoreBringsDataAndTimesButNoAccessAndMovesTheFormerDataAside() throws IOException {
+  void aRestoreBringsDataAndTimesButNoAccessAndMovesTheFormerDataAside() throws Exception {
     TrainyardHome first =
         home(
             "first",
@@ -55,16 +48,15 @@ class BackupTest {
             "cache/weights/1",
             "box-embedded/log/master-1.log",
             "box-full/shared.json");
-    Files.setLastModifiedTime(first.folder().resolve(BLOB), FileTime.from(NOW));
+    FileTime written = FileTime.from(NOW.minusSeconds(3600));
+    Files.setLastModifiedTime(first.folder().resolve(BLOB), written);
     TrainyardHome second = home("second", "box-default/data/kafka-1/x", "notes.txt");
-    Restore restore = new Restore(second, backUp(first));
     String token = second.token().secret();
 
-    restore.unpack((done, total) -> {});
-    Path former = restore.replace(NOW);
+    Path former = restore(second, backUp(first));
 
     assertThat(second.folder().resolve(BLOB)).hasContent("first " + BLOB);
-    assertThat(Files.getLastModifiedTime(second.folder().resolve(BLOB)).toInstant()).isEqualTo(NOW);
+    assertThat(Files.getLastModifiedTime(second.folder().resolve(BLOB))).isEqualTo(written);
     assertThat(second.token().secret()).isEqualTo(token);
     assertThat(new LocalSecrets(second).areShared()).isFalse();
     assertThat(former.resolve("box-default/data/kafka-1/x")).exists();
@@ -81,32 +73,20 @@ class BackupTest {
   }
 
   @Test
-  void aRestoreIntoASharedHomeLocksItsGuestsOut() throws IOException {
-    TrainyardHome shared = home("second", "box-default/shared.json");
-    String known = shared.token().secret();
-    Restore restore = new Restore(shared, backUp(home("first", BLOB)));
-
-    restore.unpack((done, total) -> {});
-    var unused = restore.replace(NOW);
-
-    assertThat(shared.token().secret()).isNotEqualTo(known);
-  }
-
-  @Test
-  void aRestoreThatFailsHalfwayPutsTheDataBack() throws IOException {
+  void aRestoreThatFailsHalfwayPutsTheDataBack() throws Exception {
     TrainyardHome second = home("second", BLOB);
-    Restore restore = new Restore(second, backUp(home("first", BLOB)));
-    restore.unpack((done, total) -> {});
-    PatientFiles.deleteTree(second.folder().resolve(Restore.UNPACKED));
+    Job job = new Restore(second, backUp(home("first", BLOB))).job(NOW, (done, total) -> {});
+    Job withoutFiles = new Job(() -> {}, job.whileStopped(), job.commit());
 
-    assertThatThrownBy(() -> restore.replace(NOW)).hasMessageEndingWith("Nothing has changed.");
+    assertThatThrownBy(() -> Homes.run(second, withoutFiles))
+        .hasMessageEndingWith("Nothing has changed.");
 
     assertThat(second.folder().resolve(BLOB)).hasContent("second " + BLOB);
-    assertThat(new HomeStorage(second).leftByRestores()).isEmpty();
+    assertThat(new FormerData(second).folders()).isEmpty();
   }
 
   @Test
-  void aDamagedBackupChangesNothing() throws IOException {
+  void aDamagedBackupChangesNothing() throws Exception {
     byte[] intact = Files.readAllBytes(backUp(home("first", BLOB)));
     TrainyardHome second = home("second", BLOB);
     int inBlob = new String(intact, StandardCharsets.ISO_8859_1).indexOf(BLOB) + BLOB.length() + 20;
@@ -114,9 +94,8 @@ class BackupTest {
     flipped[inBlob] ^= 1;
 
     for (byte[] bytes : List.of(flipped, Arrays.copyOf(intact, intact.length / 2))) {
-      Restore restore = new Restore(second, Files.write(folder.resolve("damaged.zip"), bytes));
-      assertThatThrownBy(() -> restore.unpack((done, total) -> {}))
-          .hasMessageContaining("Nothing has changed");
+      Path file = Files.write(folder.resolve("damaged.zip"), bytes);
+      assertThatThrownBy(() -> restore(second, file)).hasMessageContaining("Nothing has changed");
     }
     assertThat(second.folder().resolve(BLOB)).hasContent("second " + BLOB);
     assertThat(second.folder().resolve("restoring")).doesNotExist();
@@ -125,58 +104,43 @@ class BackupTest {
   @ParameterizedTest
   @CsvSource({
     "1, box-embedded/../../outside, foreign file",
+    "1, box-embedded\\..\\..\\outside, foreign file",
     "1, bin/redis-server, foreign file",
     "2, desktop.json, newer version",
-    "1, desktop.json, larger than it says"
+    "1, box-embedded/x, larger than it says"
   })
   void refusesWhatItHasNotWritten(int format, String entry, String why) throws IOException {
     Path file = folder.resolve("other.zip");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
       zip.putNextEntry(new ZipEntry(Backup.MANIFEST));
-      zip.write(Json.bytes(new Backup.Manifest(format, 1, NOW, 1)));
+      zip.write(Json.bytes(new Backup.Manifest(format, 1, NOW, 1, null)));
       zip.putNextEntry(new ZipEntry(entry));
       zip.write(new byte[2]);
     }
 
-    assertThatThrownBy(() -> new Restore(home("home"), file).unpack((done, total) -> {}))
-        .hasMessageContaining(why);
+    assertThatThrownBy(() -> restore(home("home"), file)).hasMessageContaining(why);
   }
 
   @Test
-  void aCancelledBackupLeavesNoFile() throws IOException {
-    Backup backup = new Backup(home("home", BLOB));
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs sparse files, and du")
+  void theIndexesThatAKilledKafkaLeavesTakeNoSpace() throws Exception {
+    String index = "box-default/data/kafka-1/journal-0/0.index";
+    TrainyardHome crashed = home("first", BLOB, index);
+    try (RandomAccessFile file =
+        new RandomAccessFile(crashed.folder().resolve(index).toFile(), "rw")) {
+      file.setLength(10 << 20);
+    }
+    TrainyardHome second = home("second");
+    Path file = backUp(crashed);
 
-    assertThatThrownBy(
-            () ->
-                backup.write(
-                    folder.resolve("backup.zip"),
-                    NOW,
-                    (done, total) -> Thread.currentThread().interrupt()))
-        .isInstanceOf(IOException.class);
+    assertThat(new Restore(second, file).check().bytes())
+        .isEqualTo(new Backup(crashed).bytes())
+        .isEqualTo(("first " + BLOB).length());
+    restore(second, file);
 
-    assertThat(Thread.interrupted()).isTrue();
-    assertThat(folder.toFile().list()).containsExactly("home");
-  }
-
-  @Test
-  void freeingDeletesOnlyFinishedCopies() throws IOException {
-    TrainyardHome home =
-        home(
-            "home",
-            BLOB,
-            "cache/weights/1",
-            "cache/weights/2.part",
-            "cache/natives/3",
-            "box-default.old-1/4");
-    HomeStorage storage = new HomeStorage(home);
-    HomeStorage.Sizes before = storage.measure(new StorageReport(7, 0, 0, 0, 0));
-
-    storage.deleteCopies();
-
-    assertThat(before.freeable()).isEqualTo("home cache/weights/1".length());
-    assertThat(before.parts())
-        .containsEntry(HomeStorage.Part.DATABASES, ("home " + BLOB).length() - 7L)
-        .containsKey(HomeStorage.Part.OLD_DATA);
-    assertThat(storage.measure(null).total()).isEqualTo(before.total() - before.freeable());
+    Path restored = second.folder().resolve(index);
+    assertThat(Files.mismatch(restored, crashed.folder().resolve(index))).isEqualTo(-1);
+    Process du = new ProcessBuilder("du", "-k", restored.toString()).start();
+    assertThat(Long.parseLong(du.inputReader().readLine().split("\t", 2)[0])).isLessThan(1000);
   }
 }

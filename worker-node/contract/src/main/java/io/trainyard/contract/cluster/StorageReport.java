@@ -1,13 +1,27 @@
 package io.trainyard.contract.cluster;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The bytes that the cluster has stored, without their replicas.
  *
  * @param unusedEncoderBytes of the encoders that no run uses; not a part of {@code encoderBytes}
+ * @param deletedBytes of what was deleted and awaits the garbage collection; not a part of the
+ *     others. Null from a master before 0.6.0.
  */
 public record StorageReport(
     long datasetBytes,
     long modelBytes,
     long checkpointBytes,
     long encoderBytes,
-    long unusedEncoderBytes) {}
+    long unusedEncoderBytes,
+    @Nullable Long deletedBytes) {
+  public StorageReport(
+      long datasetBytes,
+      long modelBytes,
+      long checkpointBytes,
+      long encoderBytes,
+      long unusedEncoderBytes) {
+    this(datasetBytes, modelBytes, checkpointBytes, encoderBytes, unusedEncoderBytes, null);
+  }
+}

@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Storage;
 import io.trainyard.node.weights.WeightsBlobs;
@@ -13,12 +14,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds up the blobs, and deletes unused encoders, which can be fetched again. */
-public record StorageService(BlobStore blobs, Supplier<RunRegistry> registry) implements Storage {
+public record StorageService(
+    BlobStore blobs,
+    Supplier<RunRegistry> registry,
+    Supplier<Predicate<BlobRecord>> awaitingDeletion)
+    implements Storage {
+  private static final Logger LOG = LoggerFactory.getLogger(StorageService.class);
+
   @Override
   public StorageReport report() {
-    List<BlobRecord> all = blobs.all();
+    List<BlobRecord> stored = blobs.all();
+    Predicate<BlobRecord> deleted = deleted();
+    List<BlobRecord> all = stored.stream().filter(deleted.negate()).toList();
     Predicate<BlobRecord> unused = unusedWeights();
     long unusedBytes = bytes(all, unused);
     return new StorageReport(
@@ -34,7 +45,18 @@ public record StorageService(BlobStore blobs, Supplier<RunRegistry> registry) im
                     || (blob.kind() == BlobKind.MANIFEST && isOfRun(blob))),
         bytes(all, blob -> blob.kind() == BlobKind.CHECKPOINT),
         bytes(all, blob -> blob.kind() == BlobKind.WEIGHTS) - unusedBytes,
-        unusedBytes);
+        unusedBytes,
+        bytes(stored, deleted));
+  }
+
+  /** While the journal cannot be read, the garbage collection deletes nothing either. */
+  private Predicate<BlobRecord> deleted() {
+    try {
+      return awaitingDeletion.get();
+    } catch (TrainyardException e) {
+      LOG.atInfo().log("Deleted data counts as stored: {}", e.getMessage());
+      return blob -> false;
+    }
   }
 
   @Override

@@ -1,6 +1,10 @@
 package io.trainyard.store.blob;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a blob without a reference is deleted, and when. Its time is short only if the
@@ -27,6 +31,12 @@ public record BlobRetention(
     return isDropped(blob)
         || blob.attributes().containsKey(BlobRecord.DISCARDED)
         || (run != null && (evidence.isRunDeleted(run) || evidence.hasGivenUp(run, blob.kind())));
+  }
+
+  /** The blobs that only wait for their time. Throws if the references are not known. */
+  public Predicate<BlobRecord> awaitingDeletion(List<Supplier<Set<String>>> references) {
+    Set<String> referenced = BlobGarbageCollector.referencedIds(references);
+    return blob -> isGivenUp(blob) && !referenced.contains(blob.id());
   }
 
   Delays of(BlobRecord blob) {

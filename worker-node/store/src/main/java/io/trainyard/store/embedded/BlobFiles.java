@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,12 +30,21 @@ import org.slf4j.LoggerFactory;
  * whole and on the disk. Renaming and deleting hold the database's lock, so the garbage collection
  * of one process never deletes what another has just stored again.
  */
-record BlobFiles(Path folder, Database database) implements BlobBytes {
+record BlobFiles(Path folder, Database database, Retry retry) implements BlobBytes {
   private static final Logger LOG = LoggerFactory.getLogger(BlobFiles.class);
   private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
   private static final String UNFINISHED = "unfinished";
   private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
   private static final int BUFFER_BYTES = 1 << 16;
+
+  /** Repeats a change while another program has its file open. */
+  interface Retry {
+    Path make(PatientFiles.Change<Path> change) throws IOException;
+  }
+
+  BlobFiles(Path folder, Database database) {
+    this(folder, database, PatientFiles::make);
+  }
 
   Path fileOf(String id) {
     if (!ID.matcher(id).matches()) {
@@ -85,11 +95,28 @@ record BlobFiles(Path folder, Database database) implements BlobBytes {
     // Windows renames no open file.
     file.close();
     Path directory = directory(id.substring(0, 2));
-    database.change(
-        Durability.LATER,
-        sql -> PatientFiles.move(unfinished, fileOf(id), StandardCopyOption.ATOMIC_MOVE));
+    Path published = retry.make(() -> rename(unfinished, fileOf(id)));
     sync(directory);
-    return directory;
+    return published;
+  }
+
+  /** One attempt in each transaction, because all pauses last longer than other writers wait. */
+  private Path rename(Path from, Path to) throws IOException {
+    Optional<IOException> refusal =
+        database.write(
+            Durability.LATER,
+            sql -> {
+              try {
+                Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+                return Optional.empty();
+              } catch (IOException e) {
+                return Optional.of(e);
+              }
+            });
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+    return to;
   }
 
   private Path directory(String name) throws IOException {

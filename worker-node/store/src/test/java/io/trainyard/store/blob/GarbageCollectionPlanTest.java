@@ -36,6 +36,17 @@ class GarbageCollectionPlanTest {
   }
 
   @Test
+  void onlyWhatWasGivenUpAndHasNoReferenceAwaitsItsDeletion() {
+    BlobRecord givenUp = record("a", Duration.ZERO, Map.of());
+    BlobRecord referenced = record("b", Duration.ZERO, Map.of());
+    BlobRecord withoutOwner = givenUp.withAttribute("run", null);
+
+    assertThat(List.of(givenUp, referenced, withoutOwner))
+        .filteredOn(retention.awaitingDeletion(List.of(() -> Set.of("b"))))
+        .containsExactly(givenUp);
+  }
+
+  @Test
   void doesNothingWithReferencedBlobs() {
     TimestampedBlobRecord old = blob("a", Duration.ofDays(30));
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
@@ -16,6 +17,7 @@ import io.trainyard.store.testing.Samples;
 import io.trainyard.store.testing.TestStores;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -109,6 +111,27 @@ class FileBlobsTest {
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.CASSANDRA_UNAVAILABLE));
     assertThat(stores.blobFiles()).containsExactly(directory);
+  }
+
+  @Test
+  void othersCanWriteBetweenTheAttemptsToRenameAFile() throws IOException {
+    String id = Checksums.sha256(RAW);
+    Path obstacle = Files.createDirectories(stores.fileOf(id).resolve("in-use"));
+    try (Database database = Database.open(stores.folder());
+        Database other = Database.open(stores.folder())) {
+      BlobFiles.Retry secondAttempt =
+          rename -> {
+            assertThatThrownBy(rename::make).isInstanceOf(FileSystemException.class);
+            other.update(Database.Durability.LATER, "DELETE FROM blobs");
+            PatientFiles.deleteTree(Objects.requireNonNull(obstacle.getParent()));
+            return rename.make();
+          };
+
+      new BlobFiles(stores.folder().resolve("blobs"), database, secondAttempt)
+          .write(id, BlobContent.of(RAW));
+    }
+
+    assertThat(stores.fileOf(id)).hasBinaryContent(Checksums.toArray(RAW));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.file;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
@@ -8,25 +9,73 @@ import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.List;
+import java.util.Set;
 
 /** Closes files and folders to other users, by their mode or their access control list. */
 public final class OwnerOnly {
   private OwnerOnly() {}
 
-  /** Does nothing on a disk without permissions, such as one with FAT. */
+  interface Restriction {
+    void apply(Path path) throws IOException;
+  }
+
+  /**
+   * Creates a file on any disk. Returns false if it stays open to other users: a NAS or a disk with
+   * FAT may refuse or ignore permissions.
+   */
+  public static boolean create(Path file) throws IOException {
+    if (isPosix(file)) {
+      Files.createFile(file, PosixFilePermissions.asFileAttribute(mode(false)));
+    } else {
+      Files.createFile(file);
+    }
+    return closes(file, OwnerOnly::restrict);
+  }
+
+  static boolean closes(Path file, Restriction restriction) throws IOException {
+    try {
+      restriction.apply(file);
+    } catch (FileSystemException e) {
+      return false;
+    }
+    return isPosix(file)
+        ? mode(true).containsAll(Files.getPosixFilePermissions(file))
+        : hasAcl(file);
+  }
+
+  /**
+   * Changes no mode that is right already, since a NAS may refuse every change. Does nothing on a
+   * disk of Windows without permissions.
+   */
   public static void restrict(Path path) throws IOException {
     boolean folder = Files.isDirectory(path);
-    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(
-          path, PosixFilePermissions.fromString(folder ? "rwx------" : "rw-------"));
-    } else if (Files.getFileStore(path).supportsFileAttributeView(AclFileAttributeView.class)) {
+    if (isPosix(path)) {
+      Set<PosixFilePermission> now = Files.getPosixFilePermissions(path);
+      if (!now.containsAll(mode(folder)) || !mode(true).containsAll(now)) {
+        Files.setPosixFilePermissions(path, mode(folder));
+      }
+    } else if (hasAcl(path)) {
       Files.getFileAttributeView(path, AclFileAttributeView.class)
           .setAcl(List.of(entry(user(path), folder)));
     }
+  }
+
+  /** True of every disk under Linux and macOS, whatever the disk itself can store. */
+  private static boolean isPosix(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
+  private static boolean hasAcl(Path path) throws IOException {
+    return Files.getFileStore(path).supportsFileAttributeView(AclFileAttributeView.class);
+  }
+
+  private static Set<PosixFilePermission> mode(boolean folder) {
+    return PosixFilePermissions.fromString(folder ? "rwx------" : "rw-------");
   }
 
   /** Windows opens a file by its path even in a closed folder, so the content must inherit. */

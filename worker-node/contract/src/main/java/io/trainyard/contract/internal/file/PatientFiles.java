@@ -29,7 +29,8 @@ public final class PatientFiles {
 
   private PatientFiles() {}
 
-  interface Change<T> {
+  /** One attempt. */
+  public interface Change<T> {
     T make() throws IOException;
   }
 
@@ -72,7 +73,8 @@ public final class PatientFiles {
             .isOther();
   }
 
-  private static <T> T make(Change<T> change) throws IOException {
+  /** For a change that needs a lock, which it must not hold during the pauses. */
+  public static <T> T make(Change<T> change) throws IOException {
     return WINDOWS ? repeat(change, PatientFiles::pause) : change.make();
   }
 

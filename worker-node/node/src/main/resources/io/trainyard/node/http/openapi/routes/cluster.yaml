@@ -85,7 +85,9 @@ routes:
 
   STORAGE:
     summary: Show what is stored
-    description: Adds up the bytes of datasets, models, checkpoints and encoders.
+    description: >-
+      Adds up the bytes of datasets, models, checkpoints and encoders. What was deleted and awaits
+      the garbage collection counts only in `deletedBytes`.
     errors: [CASSANDRA_UNAVAILABLE]
 
   STORAGE_FREE:

@@ -1,0 +1,77 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.control.InterruptedWork;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+
+/**
+ * Runs a command after it has settled an interrupted backup, restore or move, and has started what
+ * that had stopped. It writes to the error stream, so that the command's output stays as it is.
+ */
+public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
+    implements IExecutionStrategy {
+  /** The window and {@code down} settle it themselves, and a shell must not wait for a start. */
+  private static final Set<String> EXEMPT = Set.of("desktop", "down", "completion", "rehearse");
+
+  /** Their own options decide what starts. */
+  private static final Set<String> STARTING = Set.of("start", "up");
+
+  @Override
+  public int execute(ParseResult parsed) {
+    Integer help = CommandLine.executeHelpRequest(parsed);
+    if (help != null) {
+      return help;
+    }
+    if (parsed.hasSubcommand()) {
+      try {
+        settleBefore(parsed.subcommand().commandSpec().name());
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        throw new ExecutionException(parsed.commandSpec().commandLine(), e.toString(), e);
+      }
+    }
+    return new RunLast().execute(parsed);
+  }
+
+  private void settleBefore(String command) throws IOException, InterruptedException {
+    if (EXEMPT.contains(command)) {
+      return;
+    }
+    TrainyardHome own = TrainyardHome.namedIn(console.environment());
+    for (TrainyardHome home : new LinkedHashSet<>(List.of(own, own.active()))) {
+      Optional<SupervisorOptions> stopped = new InterruptedWork(home, this::say).settleIfIdle();
+      if (stopped.isPresent() && !STARTING.contains(command) && !cluster.isCompose()) {
+        restart(stopped.get());
+      }
+    }
+  }
+
+  /** The command goes on after a failure, since it may be the one that finds the reason. */
+  private void restart(SupervisorOptions before) throws IOException, InterruptedException {
+    say("An earlier command has stopped Trainyard, and has not started it again.");
+    try {
+      var unused =
+          new LocalClusterStartup(TerminalOutput.of(console).errorConsole()).awaitReady(before);
+    } catch (LocalClusterException e) {
+      say(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void say(String sentence) {
+    console.errorWriter().println(Words.safe(sentence));
+  }
+}

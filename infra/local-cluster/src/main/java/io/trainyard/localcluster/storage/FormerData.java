@@ -1,0 +1,69 @@
+package io.trainyard.localcluster.storage;
+
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.localcluster.HomeLock;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.DowntimeFile;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a restore, a move, a start or a recovery has moved aside. Only the user deletes it. */
+public record FormerData(TrainyardHome home) {
+  private static final String OF_RESTORES = Restore.BEFORE + ".*|" + Restore.UNPACKED;
+
+  public List<Path> folders() throws IOException {
+    return Stream.concat(
+            in(home.folder(), OF_RESTORES + "|box-.*\\.old-.*").stream(), databases().stream())
+        .toList();
+  }
+
+  /** The part that {@code down --purge} does not delete. */
+  public List<Path> leftByRestores() throws IOException {
+    return in(home.folder(), OF_RESTORES);
+  }
+
+  /** The part that lies among the current data. */
+  List<Path> databases() throws IOException {
+    return in(LocalClusterFolder.of(home, Topology.embedded()).embeddedStore(), "replaced-.*");
+  }
+
+  /** Deletes those of the {@link #folders} to which the user has agreed. */
+  public void delete(List<Path> agreed) throws IOException {
+    HomeLock idle = HomeLock.tryAcquire(home.launchLock()).orElseThrow(FormerData::busy);
+    try (idle) {
+      // An unfinished restore keeps the only copy of the data in such a folder.
+      if (DowntimeFile.read(home).flatMap(DowntimeFile::commit).isPresent()) {
+        throw busy();
+      }
+      for (Path folder : folders()) {
+        if (agreed.contains(folder)) {
+          PatientFiles.deleteTree(folder);
+        }
+      }
+    }
+  }
+
+  private static LocalClusterException busy() {
+    return new LocalClusterException(
+        "A backup, a restore or a start has not ended yet; try again afterwards.");
+  }
+
+  private static List<Path> in(Path folder, String names) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(entry -> entry.getFileName().toString().matches(names))
+          .filter(Files::isDirectory)
+          .sorted()
+          .toList();
+    }
+  }
+}
