@@ -25,10 +25,16 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterCo
    *
    * @param classWeights how much an item of each class counts; null if all count the same
    * @param seed of dropout and importance sampling
-   * @param parts see {@link Network#learn(Batch, int)}
+   * @param parts see {@link Network#learn(Batch, double)}
+   * @param weight multiplies the mean gradient of the batch
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Settings(double learningRate, float @Nullable [] classWeights, long seed, double parts) {}
+  record Settings(
+      double learningRate,
+      float @Nullable [] classWeights,
+      long seed,
+      double parts,
+      double weight) {}
 
   /**
    * How good the network was on a batch before it learned it.

@@ -5,8 +5,10 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
+import org.deeplearning4j.nn.api.Model;
 import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.deeplearning4j.optimize.api.BaseTrainingListener;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.factory.Nd4j;
 
@@ -24,6 +26,7 @@ final class Dl4jComputation implements Computation {
   private final Target target;
   private final NativeBatchArrays arrays;
   private float @Nullable [] weightsOfLoss;
+  private double batchWeight = 1;
 
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
     this.groups = new UpdaterGroups(network, learningRate);
@@ -32,6 +35,17 @@ final class Dl4jComputation implements Computation {
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
     target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
+    network.setListeners(new GradientWeigher());
+  }
+
+  /** DL4J calls it between the backward pass and the optimizer. */
+  private final class GradientWeigher extends BaseTrainingListener {
+    @Override
+    public void onGradientCalculation(Model model) {
+      if (batchWeight != 1) {
+        network.getFlattenedGradients().muli(batchWeight);
+      }
+    }
   }
 
   private BaseOutputLayer outputLayer() {
@@ -58,6 +72,7 @@ final class Dl4jComputation implements Computation {
       weightsOfLoss = classWeights;
     }
     groups.setDl4jRate(settings.learningRate());
+    batchWeight = settings.weight();
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
     // DL4J's loss includes this penalty for large weights; no other loss that users see does.

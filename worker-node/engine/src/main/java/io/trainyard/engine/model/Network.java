@@ -20,6 +20,9 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * batches, the parameters are the same to the bit.
  */
 public final class Network implements LearningNetwork {
+  /** A share of a full batch. With more items, the last batch of an epoch does no harm. */
+  private static final double TINY_BATCH = 1.0 / 8;
+
   private final NetworkLayout layout;
   private final Hyperparameters hyperparameters;
   private double learningRate;
@@ -159,7 +162,7 @@ public final class Network implements LearningNetwork {
   }
 
   /**
-   * Learns from one batch.
+   * Learns from one batch, which is full if it has as many items as its capacity.
    *
    * @return its mean loss before the step, in which classes have their weights
    */
@@ -176,11 +179,23 @@ public final class Network implements LearningNetwork {
     // So that a resumed training has the same randomness, it depends only on seed and iteration.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
     Computation.Step step =
-        computation.learn(batch, new Computation.Settings(learningRate, classWeights, seed, parts));
+        computation.learn(
+            batch,
+            new Computation.Settings(
+                learningRate, classWeights, seed, parts, weightOf(batch, parts)));
     if (step.score() != null) {
       trainingScore = step.score();
     }
     return step.loss();
+  }
+
+  /**
+   * The mean gradient of a few items is mostly noise, which the optimizer's moments would carry
+   * into the following steps. So a tiny batch counts only as much as its items would in a full one.
+   */
+  private static double weightOf(Batch batch, double parts) {
+    double share = batch.items() * parts / batch.capacity();
+    return share < TINY_BATCH ? share : 1;
   }
 
   /** Counts an iteration in which this network had nothing to learn. */

@@ -66,7 +66,8 @@ enum Optimizer {
         iteration,
         decouplesDecay() ? 0 : weightDecay,
         decouplesDecay() ? weightDecay : 0,
-        groups);
+        groups,
+        settings.weight());
   }
 
   private OptimizerStep.Rule rule(double beta2, double parts) {

@@ -15,13 +15,17 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.ItemStream;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.SmallJobs;
 import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.bytedeco.javacpp.Pointer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +106,33 @@ class FastPathTest {
 
     assertThat(fast.parameterCount()).isEqualTo(layout.parameters());
     assertAlike(fast, Network.withDl4jLayers(layout, settings), 20);
+  }
+
+  /** After its first step, the velocity of SGD is the gradient times the rate. */
+  @ParameterizedTest
+  @CsvSource({"1, 1, 0.01", "12, 1, 0.12", "13, 1, 1", "5, 2, 0.1", "10, 10, 1"})
+  void aTinyBatchCountsAsMuchAsItsItemsOnBothPaths(int items, double parts, float weight)
+      throws IOException {
+    Hyperparameters settings = settings("{\"optimizer\":\"sgd\",\"units\":[9]}");
+    NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings);
+    Network whole = Network.initialise(layout, settings);
+    whole.learn(batchOf(items, items, whole));
+    float[] expected = whole.state().updater().toArray();
+    IntStream.range(0, expected.length).forEach(i -> expected[i] *= weight);
+
+    for (Network network :
+        List.of(Network.initialise(layout, settings), Network.withDl4jLayers(layout, settings))) {
+      network.learn(batchOf(items, 100, network), parts);
+      assertClose(network.state().updater().toArray(), expected, 2e-5f);
+    }
+  }
+
+  private static Batch batchOf(int items, int capacity, Network network) throws IOException {
+    Batch batch = network.newBatch(capacity);
+    try (ItemStream stream = SmallJobs.of(items, network.hyperparameters()).training().inOrder()) {
+      stream.next(batch);
+    }
+    return batch;
   }
 
   private static void assertAlike(Network fast, Network dl4j, int largest) {

@@ -9,9 +9,22 @@ import java.util.List;
  * @param l2 the share of each weight that is added to its gradient
  * @param decay the share of each weight that is subtracted from it, multiplied by the rate
  * @param groups all parameters, in their order
+ * @param weight multiplies the mean gradient of the batch
  */
 public record OptimizerStep(
-    Rule rule, double learningRate, long iteration, double l2, double decay, List<Group> groups) {
+    Rule rule,
+    double learningRate,
+    long iteration,
+    double l2,
+    double decay,
+    List<Group> groups,
+    double weight) {
+
+  /** A step whose batch counts in full. */
+  public OptimizerStep(
+      Rule rule, double learningRate, long iteration, double l2, double decay, List<Group> groups) {
+    this(rule, learningRate, iteration, l2, decay, groups, 1);
+  }
 
   /**
    * Consecutive parameters with the same rate. Each group has a state of its own, behind that of

@@ -31,7 +31,7 @@ public final class UpdateFormula {
       OptimizerStep step, Group group, double correction, int items, boolean weights) {
     double learningRate = step.learningRate() * group.rateFactor();
     this.rule = step.rule();
-    this.perItem = 1f / items;
+    this.perItem = (float) step.weight() / items;
     this.rate = (float) (learningRate * correction);
     this.l2 = weights ? (float) step.l2() : 0;
     this.kept = weights ? (float) (1 - learningRate * step.decay()) : 1;
