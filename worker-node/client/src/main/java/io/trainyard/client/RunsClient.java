@@ -57,6 +57,11 @@ public final class RunsClient {
     return submissionRetry.send(ModelType.AUTO, request, idempotencyKey);
   }
 
+  /** Throws what a submission would throw because of these settings, and submits nothing. */
+  public void check(ModelType model, TaskRequest request) {
+    calls.done(Call.of(Route.TASK_CHECK, model.name()).json(request).asRepeatable());
+  }
+
   public RunList list(RunQuery query) {
     Call call =
         Call.of(Route.RUNS)

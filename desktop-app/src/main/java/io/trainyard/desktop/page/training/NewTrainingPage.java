@@ -43,6 +43,7 @@ public final class NewTrainingPage extends Page {
   private final BasicFieldsGrid basics;
   private final AdditionalSettingsSection more;
   private final StartColumn startColumn;
+  private final MasterCheck check;
 
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final ChangeListener<ConnectionState> connectionListener =
@@ -56,6 +57,7 @@ public final class NewTrainingPage extends Page {
     this.form = new NewTrainingViewModel(texts);
     this.starter = new TrainingStarter(context);
     this.dataset = new DatasetChoice(context, form, this::refresh);
+    this.check = new MasterCheck(context, form, this::refresh);
     HyperparameterTexts names = new HyperparameterTexts(texts);
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
@@ -123,12 +125,14 @@ public final class NewTrainingPage extends Page {
   }
 
   private void refresh() {
+    check.update(!dataset.awaitsDefaults());
+    boolean refused = check.refusal().isPresent();
     cards.forEach(this::showCard);
     TrainingOutlook outlook =
         new TrainingOutlook(texts, form, context.snapshot(), dataset.chosen().orElse(null));
     // The selected model has its own settings, and perhaps the speed of an earlier run.
     Optional.ofNullable(cards.get(form.model().get()))
-        .ifPresent(card -> card.showTime(outlook.estimatedTime()));
+        .ifPresent(card -> card.showTime(outlook.estimatedTime().filter(time -> !refused)));
     dataset.showFacts();
     basics.showHints(outlook, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
@@ -138,8 +142,10 @@ public final class NewTrainingPage extends Page {
 
   private void showCard(ModelOption model, ModelTypeCard card) {
     card.setVisible(form.offers(model));
-    card.setSelected(model.equals(form.model().get()));
-    card.setRecommended(form.isRecommended(model));
+    boolean selected = model.equals(form.model().get());
+    card.setSelected(selected);
+    card.setRecommended(
+        form.isRecommendedAsShown(model) && !(selected && check.refusal().isPresent()));
     card.showTime(form.options().timeOf(model));
     card.showNetwork(form.additional(), dataset.isMnist());
     card.setUnsuitable(form.unsuitableReason(model));
@@ -162,12 +168,16 @@ public final class NewTrainingPage extends Page {
     Optional<Fault> error = form.firstError();
     boolean up = context.isConnected();
     startColumn.showButtons(
-        error.isPresent() || sending || !up || dataset.awaitsDefaults(),
+        error.isPresent()
+            || check.refusal().isPresent()
+            || sending
+            || !up
+            || dataset.awaitsDefaults(),
         form.parent().isEmpty() ? form.racers().size() : 0);
     startColumn.showProblem(
         error.isPresent()
             ? form.choiceError().map(fault -> fault.text(texts)).orElse(texts.get("training.mend"))
-            : up ? startError : texts.get("training.notConnected"));
+            : up ? check.refusal().orElse(startError) : texts.get("training.notConnected"));
   }
 
   private void start() {

@@ -131,6 +131,16 @@ final class NewTrainingViewModel {
     return options.recommendation() != null && option.equals(options.best());
   }
 
+  /** The same, but only while the card of the option shows what the master has recommended. */
+  boolean isRecommendedAsShown(ModelOption option) {
+    Hyperparameters best = options.defaultsOf(option);
+    return isRecommended(option)
+        && additional.offered(option).stream()
+            .allMatch(
+                setting ->
+                    additional.value(setting, option).equals(best.get(setting, option.type())));
+  }
+
   /** Why the master recommends the selected model and encoder; empty if it recommends others. */
   Optional<ModelChoice> choice() {
     return Optional.ofNullable(options.recommendation())

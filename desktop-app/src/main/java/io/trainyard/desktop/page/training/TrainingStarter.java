@@ -11,10 +11,14 @@ import io.trainyard.desktop.page.PageContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Submits trainings. Its calls block, so use it in background tasks. */
 record TrainingStarter(PageContext context) {
+  private static final Set<ErrorCode> REFUSALS =
+      Set.of(ErrorCode.UNSUPPORTED_SHAPE, ErrorCode.INVALID_HYPERPARAMETER);
 
   /**
    * Submits the training, as a clone if it has a parent run. If that run or its dataset was deleted
@@ -42,8 +46,28 @@ record TrainingStarter(PageContext context) {
     return runs().submit(request).runId();
   }
 
-  /** Submits one run for each model and returns their ids. */
+  /**
+   * Why the master would refuse the training. Empty if it would not, or if it cannot say, as an
+   * older master cannot: then the submission decides.
+   */
+  Optional<TrainyardException> refusal(ModelType model, TaskRequest request) {
+    try {
+      runs().check(model, request);
+      return Optional.empty();
+    } catch (TrainyardException e) {
+      return Optional.of(e).filter(failure -> REFUSALS.contains(failure.code()));
+    }
+  }
+
+  /** Submits one run for each model, or none if one does not fit, and returns their ids. */
   List<String> submitAll(Map<ModelOption, TaskRequest> requests) {
+    requests.forEach(
+        (model, request) ->
+            refusal(model.type(), request)
+                .ifPresent(
+                    refusal -> {
+                      throw refusal;
+                    }));
     List<String> ids = new ArrayList<>();
     requests.forEach((model, request) -> ids.add(runs().submit(model.type(), request).runId()));
     return ids;

@@ -37,6 +37,7 @@ public enum Route {
   WORKER_EXITED("POST", "/api/v1/workers/{worker}/exited", TOKEN, MASTER),
   SEND_TEST_RECORD("POST", "/api/v1/kafka/test-record", TOKEN, EVERY_NODE),
   KAFKA_CLIENT("GET", "/api/v1/kafka/client", TOKEN, MASTER),
+  TASK_CHECK("POST", "/api/v1/tasks/{task_type}/check", TOKEN, MASTER),
   RUNS("GET", "/api/v1/runs", TOKEN, MASTER),
   RUN("GET", "/api/v1/runs/{run}", TOKEN, MASTER),
   RUN_REMOVE("DELETE", "/api/v1/runs/{run}", TOKEN, MASTER),

@@ -72,7 +72,7 @@ public final class RouteBodies {
   /** The type of the JSON body; empty for a route without a body or with a file upload. */
   public static Optional<Class<?>> request(Route route) {
     return switch (route) {
-      case SEND_TASK -> Optional.of(TaskRequest.class);
+      case SEND_TASK, TASK_CHECK -> Optional.of(TaskRequest.class);
       case WORKER_EXITED -> Optional.of(WorkerExit.class);
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
       case RUN_STEER -> Optional.of(SteerRequest.class);
@@ -162,6 +162,7 @@ public final class RouteBodies {
           DOCS,
           OPENAPI,
           WORKER_EXITED,
+          TASK_CHECK,
           RUN_REMOVE,
           RUN_REPORT,
           SEARCH_REMOVE,

@@ -79,6 +79,11 @@ public record RunService(
   }
 
   @Override
+  public void check(@Nullable ModelType model, TaskRequest request) {
+    submissions.check(model, request);
+  }
+
+  @Override
   public DatasetDefaultsView defaults(String dataset) {
     return submissions.defaults(dataset);
   }

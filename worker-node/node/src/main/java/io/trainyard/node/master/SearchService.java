@@ -20,7 +20,6 @@ import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialSettingsGenerator;
-import io.trainyard.node.choice.DatasetCompatibility;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.SearchFinalChoice;
@@ -103,8 +102,9 @@ public final class SearchService implements Searches {
   }
 
   private RunRegistry submitNamed(String id, SearchRequest request, String hash) {
-    Optional<TrainingData> dataset = datasets.find(request.dataset(), /* needed= */ true);
-    SearchSpec spec = check(request, dataset);
+    DatasetFinder.Found found = datasets.find(request.dataset(), /* needed= */ true);
+    Optional<TrainingData> dataset = found.stored();
+    SearchSpec spec = check(request, found);
     SearchFinal last =
         dataset
             .flatMap(known -> new SearchFinalChoice(settings, known).of(request, spec))
@@ -122,7 +122,8 @@ public final class SearchService implements Searches {
   }
 
   /** Checks each trial now, so that none fails later because of its settings. */
-  private SearchSpec check(SearchRequest request, Optional<TrainingData> dataset) {
+  private SearchSpec check(SearchRequest request, DatasetFinder.Found found) {
+    Optional<TrainingData> dataset = found.stored();
     dataset.ifPresent(known -> requireValidation(known.view()));
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
     RunSpec complete =
@@ -139,8 +140,7 @@ public final class SearchService implements Searches {
           .withReason(ReasonCode.SEARCH_TOO_SMALL, trials.size(), spec.runs());
     }
     for (int i = 0; i < trials.size(); i++) {
-      var run = TrialSettingsGenerator.run(spec, i + 1, trials.get(i));
-      dataset.ifPresent(known -> DatasetCompatibility.check(run, known));
+      found.check(TrialSettingsGenerator.run(spec, i + 1, trials.get(i)));
     }
     return spec;
   }

@@ -15,10 +15,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.node.choice.DatasetCompatibility;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.RunSettings;
-import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.Run;
@@ -28,7 +26,6 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -78,6 +75,11 @@ public final class SubmissionService {
         run.state(),
         Route.RUN.with(run.id()),
         Route.LOG_STREAM.path() + "?run=" + run.id());
+  }
+
+  /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */
+  void check(@Nullable ModelType model, TaskRequest request) {
+    var unused = fitToDataset(model, request);
   }
 
   /** Its hash identifies the request, so it must depend on neither the dataset nor the choice. */
@@ -193,14 +195,14 @@ public final class SubmissionService {
             || request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key())
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
-    Optional<TrainingData> known = datasets.find(request.datasetOrDefault(), needsDefaults);
+    DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
     RunSpec fitted =
-        settings.complete(model, request, GivenSettings.of(request), known.orElse(null));
+        settings.complete(model, request, GivenSettings.of(request), known.stored().orElse(null));
     return checked(NewRun.of(fitted, request.priority()), known);
   }
 
-  private static NewRun checked(NewRun run, Optional<TrainingData> known) {
-    known.ifPresent(data -> DatasetCompatibility.check(run.spec(), data));
-    return known.map(run::on).orElse(run);
+  private static NewRun checked(NewRun run, DatasetFinder.Found known) {
+    known.check(run.spec());
+    return known.stored().map(run::on).orElse(run);
   }
 }

@@ -30,6 +30,9 @@ public interface Runs {
   SubmitAnswer submit(
       @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey);
 
+  /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */
+  void check(@Nullable ModelType model, TaskRequest request);
+
   /** The defaults of each model type for a dataset, and what a run without a type would get. */
   DatasetDefaultsView defaults(String dataset);
 

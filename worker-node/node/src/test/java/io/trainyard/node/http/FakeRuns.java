@@ -34,6 +34,11 @@ record FakeRuns(FakeBackend backend) implements Runs {
   }
 
   @Override
+  public void check(@Nullable ModelType model, TaskRequest request) {
+    backend.record("check " + model + " " + Json.text(request));
+  }
+
+  @Override
   public DatasetDefaultsView defaults(String ref) {
     return backend.answer("defaults " + ref, Route.DATASET_DEFAULTS, DatasetDefaultsView.class);
   }

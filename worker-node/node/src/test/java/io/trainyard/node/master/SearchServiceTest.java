@@ -88,6 +88,15 @@ class SearchServiceTest {
   }
 
   @Test
+  void checksTheTrialsAlsoBeforeMnistIsStored() {
+    datasets.idByName.clear();
+
+    assertThat(refusal(request(Map.of("batchSize", "64,60000")), null))
+        .hasMessageContaining("55000 training items");
+    assertThat(journal.appended).isEmpty();
+  }
+
+  @Test
   void refusesMoreRunsThanANarrowRangeHas() {
     SearchRequest request =
         new SearchRequest("mlp", Map.of("dropout", "0.1..0.101"), 9, null, null, null);

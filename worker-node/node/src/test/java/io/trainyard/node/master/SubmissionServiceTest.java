@@ -21,9 +21,12 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunViews;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SubmissionServiceTest {
   private final InMemoryJournal journal = new InMemoryJournal();
@@ -75,6 +78,28 @@ class SubmissionServiceTest {
     assertThatThrownBy(() -> submit(ModelType.MLP, request))
         .hasMessageContaining("at most 32,000,000 fit into the memory of a worker");
     assertThat(journal.appended).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCnnThatIsTooDeepForMnistIsRefusedAlsoBeforeMnistIsStored(boolean stored) {
+    if (!stored) {
+      datasets.idByName.clear();
+    }
+    Map<String, Object> deep = Map.of("filters", List.of(16, 32, 64, 128, 256));
+    CloneRequest deeper =
+        new CloneRequest(null, null, null, null, null, null, null, null, null, null, deep);
+    submissions.check(ModelType.CNN, TaskRequest.DEFAULTS);
+    String usual = submit(ModelType.CNN, TaskRequest.DEFAULTS).id();
+
+    Stream.<ThrowingCallable>of(
+            () -> submissions.submit(ModelType.CNN, with(deep), null),
+            () -> submissions.submit(null, with(deep), null),
+            () -> submissions.check(ModelType.CNN, with(deep)),
+            () -> submissions.cloneRun(usual, deeper, null))
+        .forEach(
+            call -> assertThatThrownBy(call).hasMessageContaining("at least 94 rows and columns"));
+    assertThat(journal.appended).hasSize(1);
   }
 
   @ParameterizedTest

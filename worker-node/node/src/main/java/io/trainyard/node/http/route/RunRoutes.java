@@ -19,6 +19,7 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Runs;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Routes that submit, list and remove runs, and that show their logs. */
 public record RunRoutes(Runs runs) {
@@ -32,6 +33,7 @@ public record RunRoutes(Runs runs) {
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
         .onExecutor(Route.SEND_TASK, executor, this::submit)
+        .onExecutor(Route.TASK_CHECK, executor, this::check)
         .onExecutor(
             Route.DATASET_DEFAULTS,
             executor,
@@ -43,10 +45,19 @@ public record RunRoutes(Runs runs) {
   }
 
   private RouteResponse submit(RouteRequest request) {
-    ModelType model = ModelType.parseUnlessAuto(request.pathParameter("task_type")).orElse(null);
+    ModelType model = model(request);
     TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
     SubmitAnswer accepted = runs.submit(model, settings, request.idempotencyKey());
     return RouteResponse.accepted(accepted).withLocation(accepted.location());
+  }
+
+  private RouteResponse check(RouteRequest request) {
+    runs.check(model(request), request.json(TaskRequest.class, TaskRequest.DEFAULTS));
+    return RouteResponse.noContent();
+  }
+
+  private static @Nullable ModelType model(RouteRequest request) {
+    return ModelType.parseUnlessAuto(request.pathParameter("task_type")).orElse(null);
   }
 
   private RouteResponse listAsAsked(RouteRequest request) {

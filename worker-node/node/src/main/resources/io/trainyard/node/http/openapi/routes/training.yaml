@@ -28,6 +28,17 @@ routes:
       - UPGRADE_NEEDED
       - NOT_READY
 
+  TASK_CHECK:
+    summary: Check the settings of a run
+    description: >-
+      Takes the model type and the body of `POST /send_task/{task_type}`, and submits nothing. If the
+      network or its settings do not fit the dataset, the error is the one that a submission gets.
+    request:
+      bodyRequired: false
+    response:
+      status: 204
+    errors: [UNKNOWN_MODEL_TYPE, INVALID_HYPERPARAMETER, DATASET_NOT_FOUND, UNSUPPORTED_SHAPE]
+
   LOG_STREAM:
     summary: Follow events
     description: >-
