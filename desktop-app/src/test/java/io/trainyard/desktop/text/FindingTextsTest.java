@@ -47,6 +47,7 @@ class FindingTextsTest {
               42, "resnet18");
       case TOO_FEW_EPOCHS ->
           of("letzten 5 von 20 Epochen sank sein Validierungsverlust um 12 %", 20, 5, 12);
+      case NO_BETTER_EPOCH -> of("Keine neue Epoche war besser");
       case TOO_FEW_ITERATIONS -> of("Seine 3 Epochen hatten nur 39 Iterationen", 3, 39);
       case RARE_CLASS_MISSED ->
           of("nur 48 der 120 Elemente der seltenen Klasse „left“", "left", 120, 48);

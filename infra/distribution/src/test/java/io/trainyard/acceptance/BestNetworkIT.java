@@ -53,7 +53,13 @@ class BestNetworkIT {
     JsonNode fromBest = result(continued(run, "best"));
     assertThat(fromLast.path("epochs").asInt()).isEqualTo(epochs + 1);
     assertThat(fromBest.path("epochs").asInt()).isEqualTo(epochs + 1);
-    assertThat(fromBest.path("modelId")).isNotEqualTo(fromLast.path("modelId"));
+    assertThat(fromBest.path("trainLoss")).isNotEqualTo(fromLast.path("trainLoss"));
+    for (JsonNode continued : List.of(fromLast, fromBest)) {
+      for (String field : List.of("bestEpoch", "validationAccuracy", "testAccuracy")) {
+        assertThat(continued.path(field)).as(field).isEqualTo(result.path(field));
+      }
+      assertThat(continued.at("/findings/0/code").asText()).isEqualTo("NO_BETTER_EPOCH");
+    }
   }
 
   private String continued(String run, String from) {

@@ -27,6 +27,7 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
   public boolean leadsTheVerdict() {
     return code.equals(FindingCode.WEAKER_MODEL.name())
         || code.equals(FindingCode.LABEL_GIVEN_AWAY.name())
+        || code.equals(FindingCode.NO_BETTER_EPOCH.name())
         || rejectsFineTuning();
   }
 

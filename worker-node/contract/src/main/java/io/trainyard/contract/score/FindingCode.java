@@ -65,6 +65,8 @@ public enum FindingCode {
   THRESHOLD_WOULD_HELP,
   /** Typical values add up to too little (by so many percent). */
   SUMS_FALL_SHORT,
+  /** A continuation has kept the network of the run before it. It stands before the estimate. */
+  NO_BETTER_EPOCH,
   /** (items). */
   FINE_TUNING_WOULD_HELP,
   /**

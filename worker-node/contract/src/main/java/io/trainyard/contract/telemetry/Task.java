@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the run cannot be trained, which the master has found out. Only an owner can
  *     fail a run, so the worker claims the attempt and reports this. Null in all other tasks
  * @param earlier the estimate of a model of an earlier version of the dataset, if there is one
+ * @param continuedEpoch the epoch of the model of the run that this one continues; null unless that
+ *     run has succeeded and still exists. Workers do not know all runs that have ended
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Task(
@@ -23,7 +25,19 @@ public record Task(
     String datasetId,
     long openedAt,
     @Nullable RunError failure,
-    @Nullable Estimate earlier) {
+    @Nullable Estimate earlier,
+    @Nullable Integer continuedEpoch) {
+
+  public Task(
+      String runId,
+      int attempt,
+      RunSpec spec,
+      String datasetId,
+      long openedAt,
+      @Nullable RunError failure,
+      @Nullable Estimate earlier) {
+    this(runId, attempt, spec, datasetId, openedAt, failure, earlier, null);
+  }
 
   public Task(
       String runId,

@@ -106,7 +106,7 @@ final class DivergenceWatch implements AutoCloseable {
 
   /** Early stopping then ends a finite explosion, and the run still succeeds with a good model. */
   private boolean endsWithBestAnyway() {
-    return earlyStopping.lastImprovement() != null
+    return earlyStopping.canStopEarly()
         && earlyStopping
             .kept()
             .filter(best -> !explosion.isFarAboveGuessing(best.loss()))

@@ -35,7 +35,7 @@ public final class EarlyStoppingMonitor {
     this.lastImprovement = from.map(state -> state.progress().lastImprovement()).orElse(null);
     this.bestParameters =
         keepsBest ? from.map(TrainingSnapshot::bestParameters).orElse(null) : null;
-    // The best epoch of another training does not count, because its network is not available.
+    // A best epoch does not count if its network is not available.
     this.best =
         keepsBest && bestParameters == null
             ? Optional.empty()
@@ -49,11 +49,20 @@ public final class EarlyStoppingMonitor {
             || best.map(before -> before.isBeatenBy(result, target)).orElse(true))) {
       lastImprovement = epoch;
     }
+    offer(epoch, result);
+  }
+
+  /** Keeps the network if it is the best so far. Does not use up any patience. */
+  void offer(int epoch, EvaluationResult result) {
     BestEpoch now = BestEpoch.better(best, epoch, result, target);
     if (keeper != null && now.epoch() == epoch) {
       bestParameters = keeper.copyParameters();
     }
     best = Optional.of(now);
+  }
+
+  boolean canStopEarly() {
+    return patience > 0;
   }
 
   /** Whether the training stops after this epoch, even if more are planned. */

@@ -100,13 +100,19 @@ public record TrainingJob(
    *     training's epochs, leaves no epoch to train
    */
   public TrainingJob continuingFrom(NetworkState other) {
-    if (hyperparameters.epochs() <= other.epoch()) {
+    return continuingFrom(TrainingSnapshot.ofTrainedNetwork(other, other.epoch()));
+  }
+
+  /** The same from {@link TrainingSnapshot#forNewTraining} or a trained network. */
+  public TrainingJob continuingFrom(TrainingSnapshot other) {
+    int epochsDone = other.progress().epochsDone();
+    if (hyperparameters.epochs() <= epochsDone) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_HYPERPARAMETER,
           "epochs",
-          "epochs must be more than the " + other.epoch() + " that the model has learned already.");
+          "epochs must be more than the " + epochsDone + " that the model has learned already.");
     }
-    return resumingFrom(TrainingSnapshot.ofTrainedNetwork(other), List.of());
+    return resumingFrom(other, List.of());
   }
 
   public TrainingJob withGroups(ItemGroups known) {
@@ -179,6 +185,12 @@ public record TrainingJob(
   /** Whether no network has seen the items of a split, so that the whole model answers them. */
   public boolean isApart(Split split) {
     return split == Split.TEST && !learnsTest();
+  }
+
+  /** The epoch of a continued network that must be validated first, as the one to beat. */
+  public Optional<Integer> epochToBeat() {
+    return Optional.ofNullable(startProgress().inheritedEpoch())
+        .filter(epoch -> keepsBest() && validation.items() > 0);
   }
 
   public TrainingProgress startProgress() {

@@ -23,6 +23,9 @@ public interface TrainingListener {
   /** Called for each batch of a validation, whose first item has this position in the split. */
   default void validationAnswered(long first, Batch batch, float[] answers) {}
 
+  /** Called after the validation of a continued network, see {@link TrainingJob#epochToBeat}. */
+  default void startValidated(int epoch) {}
+
   /**
    * Called after every iteration unless the loss may be exploding, and again after each epoch. The
    * state can be copied during this call.

@@ -131,7 +131,7 @@ public final class TrainingLoop implements RunningTraining {
           from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
       TrainingOutcome outcome =
           before == null
-              ? epochs.run()
+              ? (validateStart() ? epochs.run() : new TrainingOutcome.Stopped(this))
               : TrainingOutcome.Diverged.again(
                   before,
                   hyperparameters().learningRate(),
@@ -143,6 +143,26 @@ public final class TrainingLoop implements RunningTraining {
         network.release();
       }
     }
+  }
+
+  /** Makes a continued network the best one so far. Returns false if the training was stopped. */
+  private boolean validateStart() throws IOException {
+    Optional<Integer> epoch = job.epochToBeat();
+    if (epoch.isEmpty()) {
+      return true;
+    }
+    listener.phaseStarted(TrainingPhase.VALIDATE);
+    Optional<EvaluationResult> result =
+        splitEvaluator.evaluate(
+            job.validation(), TrainingPhase.VALIDATE, listener::validationAnswered);
+    if (result.isPresent()) {
+      if (!result.get().hasDiverged()) {
+        earlyStopping.offer(epoch.get(), result.get());
+        divergence.updateFallback(result);
+      }
+      listener.startValidated(epoch.get());
+    }
+    return result.isPresent();
   }
 
   private TrainingOutcome runEpochs() throws IOException {
@@ -209,6 +229,7 @@ public final class TrainingLoop implements RunningTraining {
         end.lastLoss(),
         end.validation(),
         earlyStopping.kept(),
+        earlyStopping.kept().map(BestEpoch::epoch).orElse(end.epochsDone()),
         test.get(),
         end.itemsPerSecond(),
         hyperparameters(),

@@ -33,6 +33,7 @@ public sealed interface TrainingOutcome {
    * @param validation result after the last epoch; empty without a validation split
    * @param best the epoch after which the network was as it is now; empty if it is simply the last.
    *     With folds, the mean of their best epochs, and the score of their held-out answers
+   * @param newestEpoch the last epoch that has changed any of the networks
    * @param imagesPerSecond items learned per second of learning, over all epochs and attempts
    * @param hyperparameters the final values, including all steering
    * @param workers each change of the number of workers; empty if it was always one
@@ -49,6 +50,7 @@ public sealed interface TrainingOutcome {
       double trainLoss,
       Optional<EvaluationResult> validation,
       Optional<BestEpoch> best,
+      int newestEpoch,
       EvaluationResult test,
       double imagesPerSecond,
       Hyperparameters hyperparameters,
@@ -79,6 +81,7 @@ public sealed interface TrainingOutcome {
           trainLoss,
           validated,
           best.flatMap(was -> validated.map(now -> BestEpoch.of(was.epoch(), now))),
+          newestEpoch,
           tested,
           imagesPerSecond,
           hyperparameters,
@@ -98,6 +101,7 @@ public sealed interface TrainingOutcome {
           trainLoss,
           other.validation,
           Optional.empty(),
+          epochs,
           other.test,
           imagesPerSecond,
           hyperparameters,

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastImprovement the epoch in which the validation score last improved; null unless the
  *     training can stop early
  * @param divergence null unless the training has diverged, and this is the network that it kept
+ * @param inheritedEpoch only at the start of a training that continues a network without a known
+ *     best one: the epoch after which that network had its parameters
  */
 public record TrainingProgress(
     int epochsDone,
@@ -40,8 +42,10 @@ public record TrainingProgress(
     List<AppliedSteering> applied,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkerCountChange> workers,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer lastImprovement,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Divergence divergence) {
-  public static final TrainingProgress NONE = atEndOfEpoch(0, 0);
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Divergence divergence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer inheritedEpoch) {
+
+  public static final TrainingProgress NONE = atEndOfEpoch(0, 0, null);
 
   /**
    * How a training has diverged, so that it ends in the same way if it is resumed.
@@ -79,6 +83,10 @@ public record TrainingProgress(
       throw new IllegalArgumentException(
           "an improvement in epoch " + lastImprovement + " after " + epochsDone + " epochs");
     }
+    if (inheritedEpoch != null && (inheritedEpoch < 1 || inheritedEpoch > epochsDone)) {
+      throw new IllegalArgumentException(
+          "a network of epoch " + inheritedEpoch + " after " + epochsDone + " epochs");
+    }
     for (AppliedSteering steering : applied) {
       if (steering.iteration() > iteration + 1) {
         throw new IllegalArgumentException("steered later than iteration " + iteration);
@@ -87,15 +95,17 @@ public record TrainingProgress(
   }
 
   /** For a network from another training, of which only the counts are known. */
-  public static TrainingProgress atEndOfEpoch(int epochsDone, long iteration) {
-    return atEndOfEpoch(epochsDone, iteration, List.of(), null);
+  public static TrainingProgress atEndOfEpoch(
+      int epochsDone, long iteration, @Nullable Integer inheritedEpoch) {
+    return atEndOfEpoch(epochsDone, iteration, List.of(), null, inheritedEpoch);
   }
 
   static TrainingProgress atEndOfEpoch(
       int epochsDone,
       long iteration,
       List<AppliedSteering> applied,
-      @Nullable Divergence divergence) {
+      @Nullable Divergence divergence,
+      @Nullable Integer inheritedEpoch) {
     return new TrainingProgress(
         epochsDone,
         iteration,
@@ -108,22 +118,28 @@ public record TrainingProgress(
         applied,
         List.of(),
         null,
-        divergence);
+        divergence,
+        inheritedEpoch);
   }
 
-  /** The same progress for a training that starts from it with its own hyperparameters. */
-  public TrainingProgress withoutSteering() {
+  /**
+   * The progress of a training that starts from this one with its own hyperparameters. It keeps the
+   * best epoch, and completes an incomplete one.
+   */
+  public TrainingProgress forNewTraining() {
+    boolean within = epoch.iterations() > 0;
     return new TrainingProgress(
         epochsDone,
         iteration,
         epoch,
-        lastLoss,
-        items,
-        seconds,
-        validation,
+        within ? lastLoss : 0,
+        within ? items : 0,
+        within ? seconds : 0,
+        within ? validation : Optional.empty(),
         best,
         List.of(),
-        workers,
+        within ? workers : List.of(),
+        null,
         null,
         null);
   }
@@ -142,7 +158,8 @@ public record TrainingProgress(
         applied,
         workers,
         lastImprovement,
-        divergence);
+        divergence,
+        inheritedEpoch);
   }
 
   public double itemsPerSecond() {

@@ -38,7 +38,8 @@ public record TrainingSnapshot(
               + " is not at "
               + progress.iteration());
     }
-    if (bestParameters != null && progress.best().isEmpty()) {
+    // Each fold has a best epoch of its own.
+    if (bestParameters != null && folds == null && progress.best().isEmpty()) {
       throw new IllegalArgumentException("the best network belongs to no epoch");
     }
   }
@@ -65,17 +66,26 @@ public record TrainingSnapshot(
     return new TrainingSnapshot(network, progress, best, ofFolds);
   }
 
-  /** The same position for a training that starts from it with its own hyperparameters. */
+  /**
+   * The same position for a training that starts from it with its own hyperparameters. The best
+   * network stays the one to beat.
+   */
   public TrainingSnapshot forNewTraining() {
-    return new TrainingSnapshot(network, progress.withoutSteering(), null, folds);
+    return bestParameters == null && progress.epoch().iterations() == 0
+        ? ofTrainedNetwork(network, network.epoch())
+        : new TrainingSnapshot(network, progress.forNewTraining(), bestParameters, folds);
   }
 
   /**
    * The state from which a new training continues another one's network; the counts of epochs and
    * iterations continue.
+   *
+   * @param keptEpoch after which the network had its parameters; 0 if it is new
    */
-  public static TrainingSnapshot ofTrainedNetwork(NetworkState network) {
+  public static TrainingSnapshot ofTrainedNetwork(NetworkState network, int keptEpoch) {
     return new TrainingSnapshot(
-        network, TrainingProgress.atEndOfEpoch(network.epoch(), network.iteration()));
+        network,
+        TrainingProgress.atEndOfEpoch(
+            network.epoch(), network.iteration(), keptEpoch == 0 ? null : keptEpoch));
   }
 }

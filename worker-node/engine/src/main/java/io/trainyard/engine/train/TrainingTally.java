@@ -78,6 +78,7 @@ public final class TrainingTally {
         updates.applied(),
         workers,
         earlyStopping.lastImprovement(),
+        null,
         null);
   }
 
@@ -211,6 +212,7 @@ public final class TrainingTally {
         Math.min(epochsDone + 1, hyperparameters().epochs()),
         at + 1,
         updates.applied(),
-        new TrainingProgress.Divergence(at, Double.toString(loss), keptIteration));
+        new TrainingProgress.Divergence(at, Double.toString(loss), keptIteration),
+        null);
   }
 }

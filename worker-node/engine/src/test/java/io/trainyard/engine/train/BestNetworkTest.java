@@ -85,7 +85,8 @@ class BestNetworkTest {
     TrainingOutcome.Finished child = train(job(more).continuingFrom(parent.network().state()));
 
     assertThat(child.epochs()).isGreaterThanOrEqualTo(parent.epochs() + 1 + 3);
-    assertThat(child.best().orElseThrow().epoch()).isGreaterThan(parent.epochs());
+    assertThat(child.best().orElseThrow().score().value())
+        .isGreaterThanOrEqualTo(parent.best().orElseThrow().score().value());
   }
 
   private int lastImprovement() {

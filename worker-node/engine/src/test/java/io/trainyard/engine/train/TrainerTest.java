@@ -101,7 +101,7 @@ class TrainerTest {
     TrainingOutcome outcome =
         trainer.train(
             job(ModelType.MLP, 1, 0.001)
-                .resumingFrom(TrainingSnapshot.ofTrainedNetwork(spoiled(0)), List.of()),
+                .resumingFrom(TrainingSnapshot.ofTrainedNetwork(spoiled(0), 0), List.of()),
             new RecordingListener(),
             () -> false,
             SteeringSource.none());

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.run.Checkpoint;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,22 @@ public record RunRegistry(
 
   public Optional<Run> find(String runId) {
     return Optional.ofNullable(runs.get(runId));
+  }
+
+  /**
+   * The epoch of the model of the run that has left this one's starting state. That run is not the
+   * parent of a retry.
+   */
+  public Optional<Integer> continuedEpoch(Run run) {
+    Checkpoint start = run.submission().startFrom();
+    if (start == null) {
+      return Optional.empty();
+    }
+    return runs.values().stream()
+        .filter(other -> RunBlobIds.of(other).anyMatch(start.blobId()::equals))
+        .flatMap(other -> Stream.ofNullable(other.result()))
+        .map(result -> Objects.requireNonNullElse(result.bestEpoch(), result.epochs()))
+        .findFirst();
   }
 
   /** The runs with an open or owned attempt. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param steering the changes to apply, see {@link io.trainyard.node.run.SteeringList#plan}
  * @param failure why the run has to fail without training; usually null
  * @param earlier the estimate of a model of an earlier version of the dataset
+ * @param continuedEpoch see {@link Task#continuedEpoch}
  */
 public record AttemptSpec(
     String runId,
@@ -32,7 +33,8 @@ public record AttemptSpec(
     @Nullable Checkpoint startFrom,
     List<Steering> steering,
     @Nullable RunError failure,
-    @Nullable Estimate earlier) {
+    @Nullable Estimate earlier,
+    @Nullable Integer continuedEpoch) {
 
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
@@ -52,6 +54,7 @@ public record AttemptSpec(
         run.submission().startFrom(),
         run.steering().plan(),
         task.failure(),
-        task.earlier());
+        task.earlier(),
+        task.continuedEpoch());
   }
 }

@@ -154,6 +154,9 @@ class DerivedRunsTest {
     assertThat(fromBest.submission().startFrom()).isEqualTo(new Checkpoint("m", 1, 2, 20, 0.9));
     assertThat(fromLast.spec().hyperparameters()).isEqualTo(fromBest.spec().hyperparameters());
     assertThat(fromLast.spec().hyperparameters().epochs()).isEqualTo(2 + 4);
+    assertThat(journal.registry().continuedEpoch(fromLast)).contains(1);
+    assertThat(journal.registry().continuedEpoch(fromBest)).contains(1);
+    assertThat(journal.registry().continuedEpoch(scenario.run("a"))).isEmpty();
     scenario.then(new CancelRequested(fromLast.id()));
     assertThat(derivedRuns.retry(scenario.run(fromLast.id()), journal.registry()).startFrom())
         .isEqualTo(last);

@@ -92,7 +92,8 @@ class EncodedTrainingIT {
     RunSpec spec =
         new RunSpec(
             ModelType.MLP, "reviews", new Hyperparameters(2, 32, 0.001, 5), null, List.of(), 1);
-    return new AttemptSpec("a", number, spec, dataset, checkpoints, null, List.of(), null, null);
+    return new AttemptSpec(
+        "a", number, spec, dataset, checkpoints, null, List.of(), null, null, null);
   }
 
   /** Sentences of random words, in which one word tells the class. */

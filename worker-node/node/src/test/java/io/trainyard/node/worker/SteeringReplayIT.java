@@ -83,13 +83,13 @@ class SteeringReplayIT {
 
     RecordingSessionListener diverged =
         train(
-            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of(), null, null),
+            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of(), null, null, null),
             resources,
             scenario.run("a").steering().requests().get(0));
     Checkpoint kept = diverged.saved.get(diverged.saved.size() - 1);
     RecordingSessionListener continued =
         train(
-            new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of(), null, null),
+            new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of(), null, null, null),
             resources,
             null);
 

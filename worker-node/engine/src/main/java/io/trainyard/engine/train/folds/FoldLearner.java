@@ -136,11 +136,12 @@ public final class FoldLearner {
     Hyperparameters now =
         submitted.withEpochs(segment.epochs()).withLearningRate(segment.learningRate());
     TrainingJob alone = folds.get(job.fold()).job(layout, now);
-    Recorder recorder = new Recorder(job, alone.keepsBest());
     FoldState start = job.start();
+    TrainingJob started = start == null ? alone : alone.resumingFrom(start.snapshot(), List.of());
+    Recorder recorder = new Recorder(job, started);
     TrainingLoop loop =
         new TrainingLoop(
-            start == null ? alone : alone.resumingFrom(start.snapshot(), List.of()),
+            started,
             recorder,
             () -> recorder.isComplete() || stopped.getAsBoolean(),
             SteeringSource.none(),
@@ -166,19 +167,21 @@ public final class FoldLearner {
     private final FoldAnswers answers;
     private final List<FoldResult.Step> steps = new ArrayList<>();
     private final List<EvaluationResult> validations = new ArrayList<>();
+    private boolean validatesStart;
 
-    Recorder(FoldJob job, boolean keepsBest) {
+    Recorder(FoldJob job, TrainingJob training) {
       Fold fold = folds.get(job.fold());
       FoldJob.Segment segment = job.segment();
       this.name = job.name();
       this.iterations =
           plan.iterationsOf(fold, segment.to()) - plan.iterationsOf(fold, segment.from());
       this.epochs = plan.epochsOf(segment);
-      this.answers = new FoldAnswers(fold, layout.target(), keepsBest, job.start());
+      this.answers = new FoldAnswers(fold, layout.target(), training.keepsBest(), job.start());
+      this.validatesStart = training.epochToBeat().isPresent();
     }
 
     boolean isComplete() {
-      return steps.size() >= iterations && validations.size() >= epochs;
+      return !validatesStart && steps.size() >= iterations && validations.size() >= epochs;
     }
 
     Optional<FoldResult> resultOf(TrainingOutcome outcome, TrainingLoop loop) {
@@ -204,6 +207,12 @@ public final class FoldLearner {
     @Override
     public void validationAnswered(long first, Batch batch, float[] numbers) {
       answers.add(first, batch, numbers);
+    }
+
+    @Override
+    public void startValidated(int epoch) {
+      answers.epochDone(epoch);
+      validatesStart = false;
     }
 
     @Override

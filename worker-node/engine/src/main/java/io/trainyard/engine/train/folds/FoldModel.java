@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Puts the model of a training together from its folds, and tests it. */
@@ -33,11 +34,11 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
     if (!states.stream().allMatch(FoldState::hasBest)) {
       return Optional.empty();
     }
-    int sum =
-        states.stream()
-            .mapToInt(fold -> fold.progress().training().best().orElseThrow().epoch())
-            .sum();
-    return Optional.of(sum / states.size());
+    return Optional.of(keptEpochs().sum() / states.size());
+  }
+
+  private IntStream keptEpochs() {
+    return states.stream().mapToInt(FoldState::keptEpoch);
   }
 
   /** Returns empty if the training was stopped. */
@@ -108,6 +109,7 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
         end.lastLoss(),
         end.validation(),
         bestEpoch().map(epoch -> BestEpoch.of(epoch, heldOut)),
+        keptEpochs().max().orElseThrow(),
         test,
         end.itemsPerSecond(),
         training.hyperparameters(),

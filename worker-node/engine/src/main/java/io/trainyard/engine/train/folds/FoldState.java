@@ -36,6 +36,14 @@ public record FoldState(
     return hasBest() ? best : parameters;
   }
 
+  /** The epoch after which the fold had the kept parameters. */
+  int keptEpoch() {
+    TrainingProgress training = progress.training();
+    return hasBest()
+        ? training.best().orElseThrow().epoch()
+        : Objects.requireNonNullElse(training.inheritedEpoch(), training.epochsDone());
+  }
+
   /** A copy of all folds, for a checkpoint. */
   static TrainingSnapshot join(List<FoldState> folds, TrainingProgress run) {
     return TrainingSnapshot.of(
@@ -83,7 +91,9 @@ public record FoldState(
             .map(
                 fold ->
                     TrainingProgress.atEndOfEpoch(
-                        epochs, Math.max(1, plan.iterationsOf(fold, position))))
+                        epochs,
+                        Math.max(1, plan.iterationsOf(fold, position)),
+                        all.progress().inheritedEpoch()))
             .map(start -> new FoldProgress(start, List.of(), 0, null))
             .toList(),
         NOTHING);

@@ -88,9 +88,10 @@ final class RunScheduler {
     RunError failure = waitReasons.failure(attempt.run()).orElse(null);
     Estimate earlier =
         waitReasons.earlierEstimate(attempt.run(), attempt.datasetId(), registry).orElse(null);
+    Integer continuedEpoch = registry.continuedEpoch(attempt.run()).orElse(null);
     decisions.append(
         new AttemptOpened(attempt.run().id(), attempt.attempt(), workerId, attempt.datasetId()),
-        openedAt -> send(attempt, openedAt, failure, earlier));
+        openedAt -> send(attempt, openedAt, failure, earlier, continuedEpoch));
   }
 
   /** Sends the task once the journal has confirmed that the AttemptOpened counts. */
@@ -98,7 +99,8 @@ final class RunScheduler {
       QueueAssignment.PlannedAttempt attempt,
       long openedAt,
       @Nullable RunError runFailure,
-      @Nullable Estimate earlier) {
+      @Nullable Estimate earlier,
+      @Nullable Integer continuedEpoch) {
     Run run = attempt.run();
     Task task =
         new Task(
@@ -108,7 +110,8 @@ final class RunScheduler {
             attempt.datasetId(),
             openedAt,
             runFailure,
-            earlier);
+            earlier,
+            continuedEpoch);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
     var unused =

@@ -181,7 +181,13 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                 control::step);
         FineTuning tuning =
             new FineTuning(
-                prepared.provenance(), prepared.manifest(), frozen, data, reporter, control)) {
+                prepared.provenance(),
+                prepared.manifest(),
+                frozen,
+                attemptSpec.continuedEpoch() != null,
+                data,
+                reporter,
+                control)) {
       TrainingJob job =
           tuning.job(plain -> prepared.startingState().applyTo(plain, attemptSpec.steering()));
       return train(prepared, job, loadStart, tuning);

@@ -42,6 +42,10 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   private final ModelProvenance submitted;
   private final DatasetManifest manifest;
   private final TrainingJob frozen;
+
+  /** False if the kept network validates at least as well as one that beat the frozen encoder. */
+  private final boolean mayKeepFrozen;
+
   private final TuningData data;
   private final FinalItems finalItems;
   private final RunReporter reporter;
@@ -51,17 +55,22 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   /** What a run without fine-tuning would give. */
   private @Nullable Finished baseline;
 
-  /** The job is the run's, on the embeddings of the frozen encoder. */
+  /**
+   * @param frozen the run's job, on the embeddings of the frozen encoder
+   * @param continuesModel whether it continues a model that has beaten the frozen encoder
+   */
   FineTuning(
       ModelProvenance submitted,
       DatasetManifest manifest,
       TrainingJob frozen,
+      boolean continuesModel,
       TuningData data,
       RunReporter reporter,
       TrainingControl control) {
     this.submitted = submitted;
     this.manifest = manifest;
     this.frozen = frozen;
+    this.mayKeepFrozen = !(continuesModel && frozen.keepsBest());
     this.data = data;
     this.finalItems = data.finalItems(submitted);
     this.reporter = reporter;
@@ -133,7 +142,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     Finding verdict =
         FineTuningFindings.compare(frozen, submitted.labels(), other.heldOut(), tuned.heldOut());
     baseline = null;
-    if (verdict.rejectsFineTuning()) {
+    if (verdict.rejectsFineTuning() && mayKeepFrozen) {
       return candidate(
           new TrainedModel(other.networks(), ModelSaver.provenance(submitted, other)),
           frozen.anew(other.hyperparameters(), frozen::split),
@@ -151,13 +160,14 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   private ModelSaver.Candidate candidate(
       TrainedModel model, TrainingJob job, Finished finished, Finding verdict) {
+    boolean overruled = verdict.rejectsFineTuning() && !mayKeepFrozen;
     return new ModelSaver.Candidate(
         model,
         job,
         finished,
         TrainingAnswers.NONE,
         choice.seconds(),
-        assessment -> FineTuningFindings.addTo(assessment, verdict));
+        assessment -> overruled ? assessment : FineTuningFindings.addTo(assessment, verdict));
   }
 
   private TrainingJob embedded(Finished tuned, Runnable step) {

@@ -91,9 +91,11 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
                 candidate.choiceSeconds() + backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
+    Assessment marked =
+        MissingEncoderFinding.mark(candidate.completion().apply(known), attemptSpec);
     return result
         .withAssessment(
-            MissingEncoderFinding.mark(candidate.completion().apply(known), attemptSpec))
+            NoBetterEpochFinding.mark(marked, attemptSpec.startFrom(), finished.newestEpoch()))
         .withAnswers(answersId);
   }
 

@@ -1,7 +1,6 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.run.Steering;
-import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingSnapshot;
@@ -24,7 +23,7 @@ record StartingState(
     return new StartingState(0, 0, TrainingJob::withRecordedSteering);
   }
 
-  /** A checkpoint of this run, or of a run that this one reproduces exactly. */
+  /** A checkpoint of this run. */
   static StartingState resumed(TrainingSnapshot state) {
     return new StartingState(
         state.progress().iteration(),
@@ -32,12 +31,12 @@ record StartingState(
         (job, steering) -> job.resumingFrom(state, steering));
   }
 
-  /** The trained network of another run. */
-  static StartingState continued(NetworkState network) {
+  /** The state in which another run has ended. */
+  static StartingState continued(TrainingSnapshot state) {
     return new StartingState(
-        network.iteration(),
-        network.epoch(),
-        (job, steering) -> job.continuingFrom(network).withRecordedSteering(steering));
+        state.progress().iteration(),
+        state.progress().epochsDone(),
+        (job, steering) -> job.continuingFrom(state).withRecordedSteering(steering));
   }
 
   TrainingJob applyTo(TrainingJob job, List<Steering> plan) {

@@ -10,6 +10,7 @@ import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.TrainingSnapshot;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.store.blob.BlobKind;
@@ -22,6 +23,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,28 +62,30 @@ record StartingStateFinder(BlobStore blobs) {
       return StartingState.newNetwork();
     }
     try {
-      return fromOtherRun(start, submitted);
+      return fromOtherRun(start, attemptSpec.continuedEpoch(), submitted);
     } catch (InvalidCheckpointException | InvalidModelException | CorruptBlobException e) {
       throw new UnusableStartingStateException(e);
     }
   }
 
-  private StartingState fromOtherRun(Checkpoint start, ModelProvenance submitted) {
+  private StartingState fromOtherRun(
+      Checkpoint start, @Nullable Integer continuedEpoch, ModelProvenance submitted) {
     boolean model =
         blobs.find(start.blobId()).map(blob -> blob.kind() == BlobKind.MODEL).orElse(false);
     if (model) {
-      return StartingState.continued(readModel(start.blobId(), submitted));
+      NetworkState network = readModel(start.blobId(), submitted);
+      // A model file counts all epochs of its run, also those after the best one.
+      int kept = Objects.requireNonNullElse(continuedEpoch, network.epoch());
+      return StartingState.continued(TrainingSnapshot.ofTrainedNetwork(network, kept));
     }
     TrainingCheckpoint checkpoint = readCheckpoint(start);
     requireSameEncoder(checkpoint.provenance(), submitted);
     requireSameFolds(checkpoint.provenance(), submitted);
-    if (checkpoint.state().progress().epoch().iterations() == 0) {
-      // A checkpoint at the end of an epoch is only used for its network, so other hyperparameters
-      // are allowed.
-      return StartingState.continued(checkpoint.state().network());
+    // At the end of an epoch only the networks are used, so other hyperparameters are allowed.
+    if (checkpoint.state().progress().epoch().iterations() > 0) {
+      checkpoint.checkFits(checkpoint.runId(), submitted);
     }
-    checkpoint.checkFits(checkpoint.runId(), submitted);
-    return StartingState.resumed(checkpoint.state().forNewTraining());
+    return StartingState.continued(checkpoint.state().forNewTraining());
   }
 
   /** Two encoders can give equally many numbers, which the layout does not tell apart. */

@@ -132,7 +132,7 @@ public final class SmallModel {
   /** A checkpoint at the end of an epoch that compresses well. */
   public static byte[] checkpoint(String runId) throws IOException {
     ModelProvenance provenance = provenance(7, List.of(4, 4));
-    TrainingSnapshot state = TrainingSnapshot.ofTrainedNetwork(regular(provenance));
+    TrainingSnapshot state = TrainingSnapshot.ofTrainedNetwork(regular(provenance), 0);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     CheckpointFile.write(TrainingCheckpoint.of(runId, 1, provenance, state), file);
     return file.toByteArray();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DivergenceAdviceTest {
   private final AttemptSpec attempt =
       new AttemptSpec(
-          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null);
+          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null, null);
 
   @Test
   void advisesToGoOnFromTheKeptNetworkWithTheSubmittedRate() {

@@ -122,7 +122,7 @@ public final class LargeNetworkMain implements TrainingListener {
             new ModelAssessor(
                 new ValidationCurve(), file -> folder, DataChanges.NONE, TrainingAnswers.NONE))
         .save(
-            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null),
+            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null, null),
             new ModelMaker.Plain(submitted, job)
                 .make((TrainingOutcome.Finished) outcome, TrainingAnswers.NONE),
             0,

@@ -49,7 +49,8 @@ class MissingEncoderFindingTest {
     RunSpec spec =
         RunScenario.spec().withChoice(new ModelChoice("", List.of(CodedReason.of(why, values))));
     AttemptSpec attempt =
-        new AttemptSpec("run", 1, spec, "0123456789abcdef", List.of(), null, List.of(), null, null);
+        new AttemptSpec(
+            "run", 1, spec, "0123456789abcdef", List.of(), null, List.of(), null, null, null);
     Assessment assessment =
         new Assessment(
             null,

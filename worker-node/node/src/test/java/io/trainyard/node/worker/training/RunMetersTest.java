@@ -25,7 +25,7 @@ class RunMetersTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AttemptSpec attemptSpec =
       new AttemptSpec(
-          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null);
+          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null, null);
   private final RunReporter reporter =
       new RunReporter(attemptSpec, "worker-1", metric -> {}, Clock.systemUTC(), () -> 0);
 

@@ -26,7 +26,16 @@ class RunReporterTest {
   private final RunReporter reporter =
       new RunReporter(
           new AttemptSpec(
-              "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null),
+              "run-1",
+              1,
+              RunScenario.spec(),
+              "dataset",
+              List.of(),
+              null,
+              List.of(),
+              null,
+              null,
+              null),
           "worker-1",
           metric -> metrics.add((Metric.Iteration) metric),
           Clock.fixed(NOW, ZoneOffset.UTC),
