@@ -19,8 +19,10 @@ class Estimate:
     `changed` has the `value`, `low` and `high` on a changed dataset, if they are better than can
     be promised: changes that follow a model's answers flatter them.
 
-    `sums` is set for skewed amounts. Its `answer` is "expected" if predictions can be added up, and
-    the baseline then guesses the mean; or "typical", and they add up to its `share` of the total.
+    `sums` is set for amounts, and `verdict` says whether their predictions can be added up. They
+    add up to its `share` of the true total; `deviation` says why that is off, and `leftOut` counts
+    rows without an amount. Its `answer` is "typical", "mean", or "expected", whose baseline
+    guesses the mean.
     """
 
     metric: str

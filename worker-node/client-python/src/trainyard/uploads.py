@@ -27,7 +27,7 @@ _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", 
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 _FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial", "keep_far_times"]
 _PLAIN += ["tag_separator", "join_files", *_FORECAST]
-OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "plan", "yes")
+OPTIONS = (*_PLAIN, "columns", "gaps", "decimal", "dates", "test", "plan", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 
 
@@ -113,6 +113,8 @@ def _fields(data: Data, options: Json) -> dict[str, str]:
         fields["textColumns"] = texts
     if others := {name: use for name, use in uses.items() if use != "text"}:
         fields["columnUses"] = {name: use.upper().replace("-", "_") for name, use in others.items()}
+    if "gaps" in options:
+        fields["gaps"] = {str(name): meaning for name, meaning in options["gaps"].items()}
     if "holidays" in options:
         fields["holidays"] = _holidays(options["holidays"])
     if "decimal" in options:

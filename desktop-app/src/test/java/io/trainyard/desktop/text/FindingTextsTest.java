@@ -57,6 +57,7 @@ class FindingTextsTest {
       case FINE_TUNING_NO_BETTER ->
           of("Fehler mit Feinabstimmung 1.200 und ohne 0,42.", 600, 1200.0, 0.42, 2, 0);
       case FINE_TUNING_UNPROVEN -> of("Die 18 verglichenen", 18);
+      case TEXTS_CUT -> of("40 von 1.200 Texten auf ihre ersten 256 Tokens", 40, 1200, 256);
       case SUMS_FALL_SHORT -> of("um 50 % zu niedrig", 50);
       case THRESHOLD_WOULD_HELP ->
           of("nur 9 der 128 Elemente der seltenen Klasse „1“", "1", 128, 9, 0.045);

@@ -8,6 +8,7 @@ import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -110,6 +111,15 @@ class FineTuningIT {
     Path table = Files.write(folder.resolve(kind + ".csv"), rows);
 
     assertThat(fineTune(table.toString(), "--predict", kind)).contains("Fine-tuning has helped");
+  }
+
+  @Test
+  void theResultSaysHowManyTextsWereCut() throws IOException {
+    Path table = Path.of(wordOrder(100));
+    String longText = "red blue" + " apple".repeat(300) + ",red\n";
+    Files.writeString(table, longText + "river " + longText, StandardOpenOption.APPEND);
+
+    assertThat(fineTune(table.toString())).contains("cut 2 of 102 texts to their first 256 tokens");
   }
 
   private String fineTune(String table, String... options) {

@@ -62,6 +62,54 @@ class PredictIT {
     assertSafeguards(german);
   }
 
+  /** Three rows in four have an empty cell as their cost. */
+  @Test
+  void theVerdictOnSumsKnowsOfRowsWithoutAnAmount() throws IOException {
+    StringBuilder table = new StringBuilder("age,power,cost\n");
+    for (int i = 0; i < 400; i++) {
+      String cost = i % 4 > 0 ? "" : "$" + (i % 40 == 0 ? 8000 : 1000) + "." + i % 97;
+      table.append("%d,%d,%s\n".formatted(20 + i * 7 % 53, 50 + i * 11 % 149, cost));
+    }
+    String file = Files.writeString(folder.resolve("blank-costs.csv"), table).toString();
+    assertSuccess(
+        cluster.trainyard("dataset", "add", file, "--label", "cost", "--name", "blank-costs"));
+    assertSuccess(
+        cluster.trainyard(
+            "dataset",
+            "add",
+            file,
+            "--label",
+            "cost",
+            "--name",
+            "zero-costs",
+            "--gaps",
+            "cost=zero"));
+
+    assertThat(verdictOn("blank-costs"))
+        .contains("300 of 400 rows have no amount", "times too high")
+        .doesNotContain("can be added up");
+    assertThat(verdictOn("zero-costs"))
+        .contains("so they can be added up")
+        .doesNotContain("no amount");
+  }
+
+  private String verdictOn(String dataset) {
+    return cluster
+        .succeed(
+            "train",
+            "mlp",
+            "--dataset",
+            dataset,
+            "--answer",
+            "expected",
+            "--folds",
+            "3",
+            "--epochs",
+            "3")
+        .out()
+        .replaceAll("\\s+", " ");
+  }
+
   private void assertSafeguards(Path withGap) throws IOException {
     Path heavy =
         Files.writeString(folder.resolve("heavy.csv"), "weight,colour\n5000,red\n1e39,red\n");

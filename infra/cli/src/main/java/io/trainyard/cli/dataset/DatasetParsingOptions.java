@@ -43,6 +43,9 @@ final class DatasetParsingOptions {
   @Option(names = "--column", paramLabel = "NAME=USE", descriptionKey = "reading.column")
   private List<String> columns = new ArrayList<>();
 
+  @Option(names = "--gaps", paramLabel = "NAME=zero|unknown", descriptionKey = "reading.gaps")
+  private List<String> gaps = new ArrayList<>();
+
   @Option(names = "--decimal", paramLabel = "comma|point", descriptionKey = "reading.decimal")
   private @Nullable String decimal;
 
@@ -121,6 +124,10 @@ final class DatasetParsingOptions {
     put(fields, "label", label(uses));
     uses.values().removeIf(use -> use == ColumnUse.CLASS);
     put(fields, "columnUses", uses.isEmpty() ? null : Json.text(uses));
+    put(
+        fields,
+        "gaps",
+        gaps.isEmpty() ? null : Json.text(byColumn("--gaps", gaps, "zero or NAME=unknown")));
     put(fields, "decimalComma", choice("--decimal", decimal, "comma", "point"));
     put(fields, "dayFirst", choice("--dates", dates, "day-first", "month-first"));
     put(fields, "header", header);
@@ -163,17 +170,22 @@ final class DatasetParsingOptions {
 
   private Map<String, ColumnUse> uses() {
     Map<String, ColumnUse> uses = new TreeMap<>();
-    for (String column : columns) {
-      // A name may contain the sign, a use does not.
+    byColumn("--column", columns.stream().filter(column -> !isText(column)).toList(), "USE")
+        .forEach((name, use) -> uses.put(name, ColumnUseText.parse(use)));
+    return uses;
+  }
+
+  private static Map<String, String> byColumn(String option, List<String> given, String form) {
+    Map<String, String> values = new TreeMap<>();
+    for (String column : given) {
+      // A name may contain the sign, a value does not.
       int end = column.lastIndexOf('=');
       if (end < 1) {
-        throw new UsageException("--column must be NAME=USE, not \"" + column + "\".");
+        throw new UsageException(option + " must be NAME=" + form + ", not \"" + column + "\".");
       }
-      if (!isText(column)) {
-        uses.put(column.substring(0, end), ColumnUseText.parse(column.substring(end + 1)));
-      }
+      values.put(column.substring(0, end), column.substring(end + 1));
     }
-    return uses;
+    return values;
   }
 
   private List<String> texts() {
@@ -186,7 +198,8 @@ final class DatasetParsingOptions {
   }
 
   private static boolean isText(String column) {
-    return column.toLowerCase(Locale.ROOT).endsWith("=" + ColumnUseText.TEXT);
+    return column.lastIndexOf('=') > 0
+        && column.toLowerCase(Locale.ROOT).endsWith("=" + ColumnUseText.TEXT);
   }
 
   /** The column with the classes, which {@code --column} can name, too. */

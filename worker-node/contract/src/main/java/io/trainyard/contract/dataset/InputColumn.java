@@ -42,6 +42,8 @@ public sealed interface InputColumn {
    * @param fill the number for an empty cell: the median of the training split
    * @param mean mean of the training split
    * @param deviation standard deviation of the training split; 1 if all values are equal
+   * @param zeros null for the usual rule: a dash with a currency is 0, unless the column has
+   *     another unit, or has a currency and learns from gaps
    */
   record NumberInput(
       String name,
@@ -52,11 +54,29 @@ public sealed interface InputColumn {
       List<String> gaps,
       String example,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          List<DerivedInput> derived)
+          List<DerivedInput> derived,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ZeroCells zeros)
       implements InputColumn {
     public NumberInput {
       gaps = List.copyOf(gaps);
       derived = List.copyOf(derived);
+    }
+
+    /** Creates a column that reads dashes by the usual rule. */
+    public NumberInput(
+        String name,
+        NumericColumnFormat syntax,
+        double fill,
+        double mean,
+        double deviation,
+        List<String> gaps,
+        String example,
+        List<DerivedInput> derived) {
+      this(name, syntax, fill, mean, deviation, gaps, example, derived, null);
+    }
+
+    public NumberInput withZeros(@Nullable ZeroCells cells) {
+      return new NumberInput(name, syntax, fill, mean, deviation, gaps, example, derived, cells);
     }
 
     /** Creates a column that gives only its own number. */

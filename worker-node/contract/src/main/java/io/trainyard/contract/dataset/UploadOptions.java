@@ -1,16 +1,11 @@
 package io.trainyard.contract.dataset;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param split without it, equal items and groups are drawn at random as a whole
  * @param series for recordings and forecasts
  * @param tagSeparator what stands between the tags of a cell
+ * @param gaps for a table: what empty cells and dashes mean in single columns of numbers, by name
+ *     or by number from 1
  */
 public record UploadOptions(
     @Nullable String label,
@@ -67,7 +64,8 @@ public record UploadOptions(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String group,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split,
     SeriesOptions series,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tagSeparator) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tagSeparator,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Missing> gaps) {
   public static final String NO_GROUP = "none";
 
   public static final UploadOptions NONE =
@@ -90,6 +88,7 @@ public record UploadOptions(
           "dayFirst",
           "columnUses",
           "textColumns",
+          "gaps",
           "predict",
           "mergeClasses",
           "tagSeparator",
@@ -110,13 +109,13 @@ public record UploadOptions(
           "keepFarTimes");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
-  private static final String NAME_LIST = "a JSON list such as [\"review\"]";
   private static final int MAX_SIDE = 1024;
   private static final double MAX_TEST_SHARE = 0.5;
 
   public UploadOptions {
     columnUses = Map.copyOf(columnUses);
     textColumns = List.copyOf(textColumns);
+    gaps = gaps == null ? Map.of() : Map.copyOf(gaps);
     if (delimiter != null && !DELIMITERS.contains(delimiter)) {
       throw refused(
           "delimiter", delimiter, "a comma, a semicolon, a tab, a vertical bar or a blank");
@@ -130,6 +129,48 @@ public record UploadOptions(
     if (rows != null && columns != null && Math.max(rows, columns) > MAX_SIDE) {
       throw refused("resize", rows + "x" + columns, "at most " + MAX_SIDE + " a side");
     }
+  }
+
+  /** Creates options that leave it to the master what gaps mean. */
+  public UploadOptions(
+      @Nullable String label,
+      @Nullable Boolean header,
+      @Nullable String delimiter,
+      @Nullable Integer rows,
+      @Nullable Integer columns,
+      boolean grey,
+      @Nullable Double testShare,
+      long seed,
+      @Nullable Boolean decimalComma,
+      @Nullable Boolean dayFirst,
+      Map<String, ColumnUse> columnUses,
+      List<String> textColumns,
+      @Nullable LabelKind predict,
+      @Nullable Boolean mergeClasses,
+      @Nullable String group,
+      @Nullable SplitKind split,
+      SeriesOptions series,
+      @Nullable String tagSeparator) {
+    this(
+        label,
+        header,
+        delimiter,
+        rows,
+        columns,
+        grey,
+        testShare,
+        seed,
+        decimalComma,
+        dayFirst,
+        columnUses,
+        textColumns,
+        predict,
+        mergeClasses,
+        group,
+        split,
+        series,
+        tagSeparator,
+        Map.of());
   }
 
   /** Creates options that leave it to the master what separates tags. */
@@ -236,6 +277,7 @@ public record UploadOptions(
     put(fields, "dayFirst", dayFirst);
     put(fields, "columnUses", columnUses.isEmpty() ? null : Json.text(new TreeMap<>(columnUses)));
     put(fields, "textColumns", textColumns.isEmpty() ? null : Json.text(textColumns));
+    put(fields, ColumnFields.GAPS, gaps.isEmpty() ? null : ColumnFields.text(gaps));
     put(fields, "predict", predict == null ? null : predict.word());
     put(fields, "mergeClasses", mergeClasses);
     put(fields, "tagSeparator", tagSeparator);
@@ -243,6 +285,13 @@ public record UploadOptions(
     put(fields, "split", split == null ? null : split.word());
     series.addTo(fields);
     return fields;
+  }
+
+  /** The form field that gives the gaps of one more column a meaning. */
+  public Map<String, String> gapsField(String column, Missing meaning) {
+    Map<String, Missing> all = new TreeMap<>(gaps);
+    all.put(column, meaning);
+    return Map.of(ColumnFields.GAPS, ColumnFields.text(all));
   }
 
   /** Reads the options from form fields. Throws INVALID_REQUEST that names the field. */
@@ -259,14 +308,15 @@ public record UploadOptions(
         seed(fields.get("seed")),
         truth("decimalComma", fields.get("decimalComma")),
         truth("dayFirst", fields.get("dayFirst")),
-        uses(fields.get("columnUses")),
-        names(fields.get("textColumns")),
+        ColumnFields.uses(fields.get("columnUses")),
+        ColumnFields.names(fields.get("textColumns")),
         choice("predict", fields, LabelKind.values()),
         truth("mergeClasses", fields.get("mergeClasses")),
         fields.get("group"),
         choice("split", fields, SplitKind.values()),
         SeriesOptions.of(fields),
-        fields.get("tagSeparator"));
+        fields.get("tagSeparator"),
+        ColumnFields.gaps(fields.get(ColumnFields.GAPS)));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */
@@ -322,46 +372,6 @@ public record UploadOptions(
       return text == null ? null : Double.valueOf(text);
     } catch (NumberFormatException e) {
       throw refused("testShare", text, "a number such as 0.1");
-    }
-  }
-
-  private static Map<String, ColumnUse> uses(@Nullable String text) {
-    if (text == null) {
-      return Map.of();
-    }
-    try {
-      return Json.readStrict(text.getBytes(StandardCharsets.UTF_8), ColumnUses.class).byColumn();
-    } catch (IOException e) {
-      throw refused(
-          "columnUses",
-          text,
-          "a JSON object such as {\"age\":\"NUMBER\"}, with the uses "
-              + Arrays.toString(ColumnUse.values()));
-    }
-  }
-
-  private static List<String> names(@Nullable String text) {
-    if (text == null) {
-      return List.of();
-    }
-    try {
-      JsonNode list = Json.tree(text.getBytes(StandardCharsets.UTF_8));
-      List<String> names = new ArrayList<>();
-      list.forEach(name -> names.add(name.isTextual() || name.isInt() ? name.asText() : ""));
-      if (!list.isArray() || names.contains("")) {
-        throw refused("textColumns", text, NAME_LIST);
-      }
-      return names;
-    } catch (IOException e) {
-      throw refused("textColumns", text, NAME_LIST);
-    }
-  }
-
-  /** Gives Jackson the types of the map. */
-  private record ColumnUses(@JsonValue Map<String, ColumnUse> byColumn) {
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    ColumnUses {
-      byColumn = Map.copyOf(byColumn);
     }
   }
 

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param changed only if the model scores better on its changed dataset than can be promised. The
  *     items, the RMSE and R² are those of this score
  * @param rare only if one class is rare, and the answers are clearly better than chance
- * @param sums only for a skewed amount. The baseline of expected values guesses the mean
+ * @param sums only for an amount, or a number whose sum is off. The baseline of expected values
+ *     guesses the mean
  * @param atThreshold only for a run or model with a stored threshold. The other fields are those
  *     without it, by which runs are ranked
  */

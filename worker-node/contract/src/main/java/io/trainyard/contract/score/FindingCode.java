@@ -77,7 +77,11 @@ public enum FindingCode {
   /** The run has stored the model with the frozen encoder (the same values). */
   FINE_TUNING_NO_BETTER,
   /** The same, because too few items could be compared (their number). */
-  FINE_TUNING_UNPROVEN;
+  FINE_TUNING_UNPROVEN,
+  /**
+   * Fine-tuning reads only the start of long texts (cut texts, all texts, tokens that it reads).
+   */
+  TEXTS_CUT;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

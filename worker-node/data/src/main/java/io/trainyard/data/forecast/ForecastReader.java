@@ -17,6 +17,7 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.column.ZeroWarnings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public final class ForecastReader {
     if (options.testShare() != null || options.predict() == LabelKind.CLASSES) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_OPTIONS);
     }
+    head.table().checkGaps();
     return new ForecastReader(head, options).read();
   }
 
@@ -113,8 +115,18 @@ public final class ForecastReader {
         .dataset(
             examples,
             notes,
-            Stream.concat(aboutRows.stream(), made.warnings(grid, source.label()).stream())
+            Stream.of(aboutDashes(), aboutRows, made.warnings(grid, source.label()))
+                .flatMap(List::stream)
                 .toList());
+  }
+
+  private List<DataWarning> aboutDashes() {
+    return ZeroWarnings.ofDashes(
+        Stream.concat(
+                Stream.ofNullable(columns.label()),
+                inputs.stream().map(InputColumns.Candidate::column))
+            .toList(),
+        options);
   }
 
   /**

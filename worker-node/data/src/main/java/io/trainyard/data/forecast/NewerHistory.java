@@ -20,6 +20,7 @@ import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.column.ZeroWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The series from which a model forecasts, and what a person should know about them.
@@ -55,11 +57,27 @@ public record NewerHistory(List<Series> series, List<String> notes) {
         String example = model.step().text(own.get(0).end());
         throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_TIMES, file.name(), example);
       }
-      return of(model, rows, new KnownHistory(own, model.step(), model.source().reading()));
+      KnownHistory known = new KnownHistory(own, model.step(), model.source().reading());
+      return of(model, rows, known, aboutDashes(model.source(), table));
     }
   }
 
-  private static NewerHistory of(ForecastPreparation model, Observations rows, KnownHistory known) {
+  /** The model does not know how its history was written, so the new rows decide. */
+  private static List<String> aboutDashes(ForecastSource source, ProfiledTable table) {
+    ListingColumns columns = new ListingColumns(table.layout(), table.profiles());
+    List<TableColumn> used =
+        Stream.concat(
+                Stream.of(source.label()),
+                source.inputs().stream().map(ForecastSource.Input::column))
+            .distinct()
+            .flatMap(name -> find(table, name).stream())
+            .map(columns::column)
+            .toList();
+    return ZeroWarnings.ofNewRows(used);
+  }
+
+  private static NewerHistory of(
+      ForecastPreparation model, Observations rows, KnownHistory known, List<String> aboutCells) {
     ForecastSource source = model.source();
     SeriesReading reading = readingOf(source);
     CleanRows clean = CleanRows.of(rows, source.timeFormat(), reading.asked(), known);
@@ -67,6 +85,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     SeriesGrid grid = new SeriesGrid(joined.orElse(clean.rows()), model.step());
     ResampledSeries made = ResampledSeries.of(grid, reading, model.horizon(), known);
     List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, grid));
+    notes.addAll(aboutCells);
     clean.warnings().forEach(warning -> notes.add(warning.sentence()));
     if (joined.isPresent()) {
       notes.add(ImportNote.FORECAST_PERIOD_JOINED.sentence(model.step().text(grid.start())));

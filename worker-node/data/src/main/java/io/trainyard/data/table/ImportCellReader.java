@@ -1,7 +1,9 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Dashes;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.Row;
@@ -43,12 +45,13 @@ public record ImportCellReader(int[] positions, CellParser[] parsers) {
   }
 
   private static CellParser parser(TableColumn input, @Nullable NumericColumnFormat syntax) {
-    return syntax == null ? input.words() : numberParser(syntax, input.gapNumbers());
+    return syntax == null ? input.words() : numberParser(syntax, input.gapNumbers(), input.zeros());
   }
 
   /** A parser that returns NaN for numbers that stand for missing values. */
-  public static CellParser numberParser(NumericColumnFormat syntax, List<Double> gapNumbers) {
-    CellParser parser = CellParser.of(syntax);
+  public static CellParser numberParser(
+      NumericColumnFormat syntax, List<Double> gapNumbers, ZeroCells zeros) {
+    CellParser parser = Dashes.asZero(zeros, CellParser.of(syntax));
     if (gapNumbers.isEmpty()) {
       return parser;
     }

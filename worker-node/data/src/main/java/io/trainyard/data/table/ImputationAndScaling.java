@@ -4,11 +4,13 @@ import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Dashes;
 import io.trainyard.data.table.cell.NumberCells;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.ColumnProfile;
@@ -128,15 +130,19 @@ final class ImputationAndScaling {
       return words[i].input(categories, learnsFromGaps(i), example);
     }
     double deviation = counts[i] == 0 ? 0 : Math.sqrt(squares[i] / counts[i]);
-    return new NumberInput(
-        column.name(),
-        syntax,
-        median(i),
-        means[i],
-        deviation > 0 ? deviation : 1,
-        column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
-        withUnit(i, syntax, example),
-        derived(i));
+    NumberInput input =
+        new NumberInput(
+            column.name(),
+            syntax,
+            // An export to ONNX knows only the fill.
+            column.zeros() == ZeroCells.GAPS ? 0 : median(i),
+            means[i],
+            deviation > 0 ? deviation : 1,
+            column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
+            withUnit(i, syntax, example),
+            derived(i));
+    // Most columns need no entry, so their datasets keep their ids and their format.
+    return Dashes.zerosOf(input) == column.zeros() ? input : input.withZeros(column.zeros());
   }
 
   /** A prediction tells the unit by the example, whose row can have a gap or one of many units. */

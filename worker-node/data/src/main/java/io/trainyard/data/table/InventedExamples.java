@@ -80,7 +80,8 @@ public final class InventedExamples {
         number.deviation(),
         number.gaps(),
         Double.isFinite(number.fill()) ? cell(number) : "",
-        number.derived());
+        number.derived(),
+        number.zeros());
   }
 
   private static String cell(NumberInput column) {

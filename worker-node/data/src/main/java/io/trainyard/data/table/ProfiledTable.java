@@ -1,7 +1,10 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
@@ -18,7 +21,9 @@ import io.trainyard.data.table.file.TableText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
@@ -32,13 +37,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skipped which rows are no data
  * @param notes number of lines with text that do not belong to the table
+ * @param gaps see {@link UploadOptions#gaps}
  */
 public record ProfiledTable(
     TableText text,
     TableLayout layout,
     List<ColumnProfile> profiles,
     SkippedRows skipped,
-    int notes)
+    int notes,
+    Map<String, Missing> gaps)
     implements Closeable {
 
   /**
@@ -64,6 +71,16 @@ public record ProfiledTable(
   public static ProfiledTable of(
       TableText text, @Nullable String delimiter, @Nullable Boolean header, List<String> names)
       throws IOException {
+    return of(text, delimiter, header, names, Map.of());
+  }
+
+  private static ProfiledTable of(
+      TableText text,
+      @Nullable String delimiter,
+      @Nullable Boolean header,
+      List<String> names,
+      Map<String, Missing> gaps)
+      throws IOException {
     TableLayout layout = LayoutDetection.detect(text, delimiter, header, names);
     LongAdder ragged = new LongAdder();
     ProfiledTable table =
@@ -71,19 +88,32 @@ public record ProfiledTable(
             text,
             layout,
             (line, cells) -> ragged.increment(),
-            SkippedRows.TOTALS_AND_SINGLE_VALUES);
+            SkippedRows.TOTALS_AND_SINGLE_VALUES,
+            gaps);
     table.refuseLetter(ragged.sum());
     return table;
   }
 
   /** For a format that has nothing but rows, of which none is a note or a total. */
   public static ProfiledTable ofAllRows(TableText text, TableLayout layout) throws IOException {
-    return profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES);
+    return profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES, Map.of());
   }
 
   /** The same with the options of an upload. */
   public static ProfiledTable of(TableText text, UploadOptions options) throws IOException {
-    return of(text, options.delimiter(), options.header(), namesIn(options));
+    return of(text, options.delimiter(), options.header(), namesIn(options), options.gaps());
+  }
+
+  /** Throws INVALID_DATASET if the option gaps names a column that is missing or has no numbers. */
+  public void checkGaps() {
+    for (String name : gaps.keySet()) {
+      ColumnProfile column = profiles.get(ColumnDetection.find(layout, "gaps", name));
+      if (gaps.get(name) == Missing.ZERO && column.zeros() != ZeroCells.GAPS) {
+        throw DatasetErrors.invalidOption(
+            "gaps",
+            "Column %s has no numbers, so its gaps cannot be 0.".formatted(Words.printable(name)));
+      }
+    }
   }
 
   /** The columns that options name. */
@@ -101,7 +131,7 @@ public record ProfiledTable(
   /** For tags in so many columns: beside their empty cells, a text is a row and no footnote. */
   ProfiledTable withUnlabelledRows(int ofTags) throws IOException {
     return layout.width() - ofTags <= 1 && skippedBelowHeader() > 0
-        ? profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES)
+        ? profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES, gaps)
         : this;
   }
 
@@ -150,7 +180,7 @@ public record ProfiledTable(
     TableText text = TableText.open(file, folder);
     TableLayout layout = CloseOnFailure.get(text, () -> source.apply(text));
     return CloseOnFailure.get(
-        text, () -> profile(text, layout, refusing(file.name(), layout), skipped));
+        text, () -> profile(text, layout, refusing(file.name(), layout), skipped, Map.of()));
   }
 
   /** Refuses a file with a row of another width, which could get no answer. */
@@ -162,7 +192,11 @@ public record ProfiledTable(
   }
 
   private static ProfiledTable profile(
-      TableText text, TableLayout layout, RaggedRows ragged, SkippedRows skipped)
+      TableText text,
+      TableLayout layout,
+      RaggedRows ragged,
+      SkippedRows skipped,
+      Map<String, Missing> gaps)
       throws IOException {
     List<ColumnProfile> profiles = ColumnDetection.profiles(layout.width());
     boolean empty = true;
@@ -179,8 +213,11 @@ public record ProfiledTable(
                 text.name() + (layout.header() ? " has a header but no rows." : " has no rows."))
             .withReason(ReasonCode.NO_ROWS, text.name());
       }
-      profiles.forEach(ColumnProfile::finish);
-      return new ProfiledTable(text, layout, profiles, skipped, layout.notes() + rows.notes());
+      Map<Integer, Missing> asked = new HashMap<>();
+      gaps.forEach((name, meaning) -> asked.put(layout.position(name), meaning));
+      IntStream.range(0, profiles.size()).forEach(at -> profiles.get(at).finish(asked.get(at)));
+      return new ProfiledTable(
+          text, layout, profiles, skipped, layout.notes() + rows.notes(), gaps);
     }
   }
 
@@ -214,7 +251,7 @@ public record ProfiledTable(
     // Only the rows of another width matter: the other table will not know of them.
     rowsAnd((line, cells) -> lost[0]++).forEach(row -> {});
     TableText other = text.rewritten(folder, delimiter, rows, TableWarnings.skippedLines(lost[0]));
-    return CloseOnFailure.get(other, () -> of(other, delimiter, true, List.of()));
+    return CloseOnFailure.get(other, () -> of(other, delimiter, true, List.of(), gaps));
   }
 
   /** The number of lines with text below the header that were skipped. */

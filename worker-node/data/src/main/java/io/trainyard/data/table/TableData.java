@@ -2,6 +2,7 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -73,7 +74,10 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
 
   @Override
   public int format() {
-    return table.derivesInputs() ? 3 : 2;
+    boolean zeros =
+        table.inputs().stream()
+            .anyMatch(input -> input instanceof NumberInput number && number.zeros() != null);
+    return zeros ? 6 : table.derivesInputs() ? 3 : 2;
   }
 
   @Override

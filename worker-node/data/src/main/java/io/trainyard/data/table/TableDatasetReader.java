@@ -26,6 +26,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.column.ZeroWarnings;
 import io.trainyard.data.table.leak.TableArrangement;
 import io.trainyard.data.table.leak.TableScan;
 import io.trainyard.data.tags.StagedTags;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +101,7 @@ public final class TableDatasetReader {
     if (table.layout().width() < 2) {
       throw DatasetErrors.invalidOption("delimiter", ReasonCode.ONE_COLUMN, file);
     }
+    table.checkGaps();
     TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
     List<TableColumn> columns = arranging.columns();
     List<TableColumn> inputs = inputs(columns);
@@ -153,7 +156,18 @@ public final class TableDatasetReader {
     List<String> warnings =
         TableWarnings.of(table, columns, withLabelOf(table), rows.withoutClass());
     ParsedDataset dataset = toDataset(table, arranging, texts, rows.samples(), warnings);
+    for (DataWarning guess : guessesAboutZeros(classes, inputs)) {
+      dataset = dataset.with(guess);
+    }
     return tags == null ? dataset : tags.applyTo(dataset);
+  }
+
+  private List<DataWarning> guessesAboutZeros(TableColumn label, List<TableColumn> inputs) {
+    List<TableColumn> used = Stream.concat(Stream.of(label), inputs.stream()).toList();
+    return Stream.concat(
+            ZeroWarnings.ofGaps(label, options).stream(),
+            ZeroWarnings.ofDashes(used, options).stream())
+        .toList();
   }
 
   private TableScan scan(ProfiledTable table) throws IOException {

@@ -102,6 +102,8 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
   public static CellParser parser(TableColumn column) {
     NumericColumnFormat syntax = column.syntax();
     return ImportCellReader.numberParser(
-        syntax == null ? NumericColumnFormat.DECIMAL_POINT : syntax, column.gapNumbers());
+        syntax == null ? NumericColumnFormat.DECIMAL_POINT : syntax,
+        column.gapNumbers(),
+        column.zeros());
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.table.file.TableText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,9 +21,8 @@ public final class TableFiles {
       Path folder,
       StagingLimits limits)
       throws IOException {
-    try (ProfiledTable profiled =
-        ProfiledTable.open(
-            table, folder, options.delimiter(), options.header(), ProfiledTable.namesIn(options))) {
+    try (TableText text = TableText.open(table, folder)) {
+      ProfiledTable profiled = ProfiledTable.of(text, options);
       return TableDatasetReader.read(
           profiled, new Upload(Upload.SentAs.TABLE, table, test, options, folder, limits));
     }

@@ -7,6 +7,7 @@ import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +29,16 @@ record Evidence(
    * network may have chosen its epoch, a fold of a time series has seen the future, and a test set
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
-  static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
-    return chosen(training, all, gain).map(found -> found.withDetails(training));
+  static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain)
+      throws IOException {
+    Optional<Evidence> found = chosen(training, all, gain);
+    return found.isEmpty() ? found : Optional.of(found.get().withDetails(training));
   }
 
-  private Evidence withDetails(FinishedTraining training) {
+  private Evidence withDetails(FinishedTraining training) throws IOException {
     RareClass rare = training.judge().rareClass(answers, training::groupOf);
     return new Evidence(
-        estimate.withRare(rare).withSums(training.judge().sums(answers)), answers, estimator);
+        estimate.withRare(rare).withSums(SumMeasurement.of(training, answers)), answers, estimator);
   }
 
   private static Optional<Evidence> chosen(

@@ -122,7 +122,7 @@ final class Findings {
   private Optional<Finding> sumsFallShort() {
     Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.ANSWER.key(), Sums.EXPECTED));
     return Optional.ofNullable(evidence.estimate().sums())
-        .filter(sums -> !sums.addUp() && sums.share() < SHORT_SUM)
+        .filter(sums -> sums.answer().equals(Sums.TYPICAL) && sums.share() < SHORT_SUM)
         .map(sums -> FindingCode.SUMS_FALL_SHORT.with(remedy, 100 - percent(sums.share())));
   }
 

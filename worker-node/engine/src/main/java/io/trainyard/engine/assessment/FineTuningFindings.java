@@ -130,7 +130,8 @@ public final class FineTuningFindings {
   }
 
   /**
-   * Puts the verdict first. A rejected fine-tuning is not worth continuing, cloning or repeating.
+   * Puts the verdict, or another finding about it, first. A rejected fine-tuning is not worth
+   * continuing, cloning or repeating.
    */
   public static Assessment addTo(Assessment assessment, Finding verdict) {
     Set<String> useless =

@@ -21,6 +21,7 @@ public record FinishedTraining(
     TrainingJob job,
     List<HeldOutAnswer> heldOut,
     TrainingAnswers known,
+    AllLabels labels,
     Runnable step) {
 
   /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
@@ -31,7 +32,7 @@ public record FinishedTraining(
 
   public FinishedTraining(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step) {
-    this(model, job, heldOut, TrainingAnswers.NONE, step);
+    this(model, job, heldOut, TrainingAnswers.NONE, new AllLabels(job, 0), step);
   }
 
   ModelProvenance provenance() {

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
@@ -81,7 +85,15 @@ final class ModelFileReader {
       networks.add(mapped(zip, entry, parameters));
     }
     List<AddedTrees> trees = TreeEntries.read(zip, provenance);
-    return new ModelParameters(provenance, networks, trees, familiarity(zip, provenance), null);
+    Sums sums =
+        NumberLabel.of(provenance.preparation()) == null
+            ? null
+            : json(zip, ModelFile.ASSESSMENT, Assessment.class)
+                .map(Assessment::estimate)
+                .map(Estimate::sums)
+                .orElse(null);
+    return new ModelParameters(
+        provenance, networks, trees, familiarity(zip, provenance), null, sums);
   }
 
   static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {

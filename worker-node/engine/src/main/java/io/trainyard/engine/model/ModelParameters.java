@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.engine.familiarity.NoveltyDetector;
 import io.trainyard.engine.trees.AddedTrees;
 import java.nio.ByteBuffer;
@@ -14,17 +15,28 @@ import org.jspecify.annotations.Nullable;
  * @param trees one for each network
  * @param familiarity null if the model has no test for unfamiliar items
  * @param threshold see {@link Threshold}; null if the more probable class wins
+ * @param sums those of the verdict; null if it has none
  */
 public record ModelParameters(
     ModelProvenance provenance,
     List<ByteBuffer> networks,
     List<AddedTrees> trees,
     @Nullable NoveltyDetector familiarity,
-    @Nullable Double threshold) {
+    @Nullable Double threshold,
+    @Nullable Sums sums) {
+
+  public ModelParameters(
+      ModelProvenance provenance,
+      List<ByteBuffer> networks,
+      List<AddedTrees> trees,
+      @Nullable NoveltyDetector familiarity,
+      @Nullable Double threshold) {
+    this(provenance, networks, trees, familiarity, threshold, null);
+  }
 
   /** Only a model of two classes takes it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(
-        provenance, networks, trees, familiarity, provenance.classes() == 2 ? stored : null);
+        provenance, networks, trees, familiarity, provenance.classes() == 2 ? stored : null, sums);
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.SumsSentences;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.model.ModelParameters;
@@ -43,7 +45,10 @@ final class OnnxReadme {
         .with("trees", !model.trees().get(0).byKind().isEmpty())
         .with("marks", model.familiarity() != null)
         .with("mark", outputs.get(last).getName())
-        .with("markIndex", last);
+        .with("markIndex", last)
+        .withOptional(
+            "sums",
+            model.sums() == null ? null : new SumsSentences(Sentences.PLAIN).of(model.sums()));
   }
 
   /** What does not depend on the outputs. */

@@ -8,7 +8,6 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.ThresholdCurve;
 import java.util.List;
 import java.util.Optional;
@@ -77,11 +76,6 @@ public interface Judge {
   /** For the verdict; the items of one group are not independent. */
   default @Nullable RareClass rareClass(
       List<JudgedAnswer> answers, ToIntFunction<Position> groupOf) {
-    return null;
-  }
-
-  /** For the verdict; null unless the label is a skewed amount. */
-  default @Nullable Sums sums(List<JudgedAnswer> answers) {
     return null;
   }
 

@@ -24,6 +24,11 @@ public record Mean(double value, double error) {
     return value > 2 * error;
   }
 
+  /** The same for both directions. */
+  public boolean isClearlyNotZero() {
+    return Math.abs(value) > 2 * error;
+  }
+
   /** For means of different items. */
   public Mean minus(Mean other) {
     return new Mean(value - other.value, Math.hypot(error, other.error));

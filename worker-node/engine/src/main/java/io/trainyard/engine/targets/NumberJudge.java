@@ -7,7 +7,6 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.score.Sums;
 import io.trainyard.engine.targets.JudgedAnswer.OfNumber;
 import io.trainyard.engine.vectors.Vectors;
 import java.math.BigDecimal;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Judges the answers of a model that predicts a number. */
 record NumberJudge(Numbers target, Calibration calibration) implements Judge {
@@ -87,18 +85,6 @@ record NumberJudge(Numbers target, Calibration calibration) implements Judge {
                     - Math.pow(item.residual(), 2)
             : item -> GuessingBaseline.error(guess, item.actual()) - item.error();
     return Mean.of(own(answers).stream().mapToDouble(gain)).isClearlyPositive();
-  }
-
-  @Override
-  public @Nullable Sums sums(List<JudgedAnswer> answers) {
-    double actual = average(own(answers), OfNumber::actual);
-    boolean expected = target.deviance().isPresent();
-    return !TweedieDeviance.suits(target.label()) || actual <= 0
-        ? null
-        : new Sums(
-            expected ? Sums.EXPECTED : Sums.TYPICAL,
-            average(own(answers), OfNumber::predicted) / actual,
-            expected && followsTheLabels(answers));
   }
 
   @Override

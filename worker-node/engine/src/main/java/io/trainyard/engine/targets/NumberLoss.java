@@ -1,6 +1,7 @@
 package io.trainyard.engine.targets;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import java.util.List;
 
 /**
  * How a number is learned: it decides whether answers are typical or expected values. Immutable.
@@ -12,6 +13,11 @@ public sealed interface NumberLoss permits SquaredError, TweedieDeviance {
   /** Turns answers into values. */
   NumberLabel.Targets targets();
 
+  /** The value that is learned in place of a true one: itself, unless it is an outlier. */
+  default double learned(double value) {
+    return Math.max(targets().lowest(), Math.min(targets().highest(), value));
+  }
+
   /** A true value as {@link #loss} and {@link #gradient} take it. */
   double encode(double value);
 
@@ -19,6 +25,9 @@ public sealed interface NumberLoss permits SquaredError, TweedieDeviance {
 
   /** Of the loss, by the answer. */
   double gradient(double answer, double encoded);
+
+  /** The shift with which these answers add up to their labels, as those are learned. */
+  double balancingShift(List<HeldOutAnswer> heldOut);
 
   /** See {@link Target#guessingLoss}. */
   double guessingLoss();

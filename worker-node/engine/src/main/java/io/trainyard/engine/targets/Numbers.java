@@ -18,8 +18,12 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
-/** A number. Its loss says on which scale the answer is. */
-public record Numbers(NumberLabel label, NumberLoss loss) implements Target {
+/**
+ * A number. Its loss says on which scale the answer is.
+ *
+ * @param balanced whether one shift makes the held-out answers add up
+ */
+public record Numbers(NumberLabel label, NumberLoss loss, boolean balanced) implements Target {
   /** Holds nine in ten normally distributed targets; for a network that was not validated. */
   public static final double GUESSING_MARGIN = 1.645;
 
@@ -29,19 +33,28 @@ public record Numbers(NumberLabel label, NumberLoss loss) implements Target {
   private static final double SMALLEST_SHARE = 0.9;
 
   public Numbers(NumberLabel label) {
-    this(label, new SquaredError(label.targets()));
+    this(label, new SquaredError(label.targets()), false);
   }
 
   /** Takes a value of the hyperparameter answer. */
   public static Numbers of(NumberLabel label, String answer) {
-    return answer.equals(Sums.EXPECTED) && TweedieDeviance.suits(label)
-        ? new Numbers(label, TweedieDeviance.of(label))
-        : new Numbers(label);
+    boolean expected = answer.equals(Sums.EXPECTED);
+    return expected && TweedieDeviance.suits(label)
+        ? new Numbers(label, TweedieDeviance.of(label), true)
+        : new Numbers(label, new SquaredError(label.targets()), expected);
   }
 
   @Override
   public Optional<TweedieDeviance> deviance() {
     return loss instanceof TweedieDeviance tweedie ? Optional.of(tweedie) : Optional.empty();
+  }
+
+  /** What the answers stand for, as {@link Sums#answer} says it. */
+  public String answer() {
+    if (deviance().isPresent()) {
+      return Sums.EXPECTED;
+    }
+    return TweedieDeviance.suits(label) ? Sums.TYPICAL : Sums.MEAN;
   }
 
   @Override
@@ -120,7 +133,7 @@ public record Numbers(NumberLabel label, NumberLoss loss) implements Target {
 
   @Override
   public Calibration calibrate(List<HeldOutAnswer> heldOut) {
-    Double shift = deviance().map(tweedie -> tweedie.balancingShift(heldOut)).orElse(null);
+    Double shift = balanced ? loss.balancingShift(heldOut) : null;
     return new Calibration(
         null,
         evaluate(new Calibration(null, null, null, shift).apply(heldOut)).margin(),
@@ -142,7 +155,7 @@ public record Numbers(NumberLabel label, NumberLoss loss) implements Target {
    */
   @Override
   public Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble) {
-    if (deviance().isPresent()) {
+    if (balanced) {
       return calibrate(single);
     }
     double ofOne = Objects.requireNonNull(evaluate(single).margin());

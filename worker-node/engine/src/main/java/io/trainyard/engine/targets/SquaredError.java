@@ -1,6 +1,7 @@
 package io.trainyard.engine.targets;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import java.util.List;
 
 /** Learns the mean of the targets. If these are logarithms, that gives a typical value. */
 record SquaredError(NumberLabel.Targets targets) implements NumberLoss {
@@ -17,6 +18,15 @@ record SquaredError(NumberLabel.Targets targets) implements NumberLoss {
   @Override
   public double gradient(double answer, double encoded) {
     return 2 * (answer - encoded);
+  }
+
+  /** Only for targets that are no logarithms. */
+  @Override
+  public double balancingShift(List<HeldOutAnswer> heldOut) {
+    return heldOut.stream()
+        .mapToDouble(item -> encode(item.label()[0]) - limited(item.answer()[0]))
+        .average()
+        .orElse(0);
   }
 
   @Override

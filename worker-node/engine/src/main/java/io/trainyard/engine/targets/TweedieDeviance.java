@@ -40,8 +40,13 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
   }
 
   @Override
+  public double learned(double value) {
+    return Math.max(0, Math.min(HEADROOM * targets.highest(), value));
+  }
+
+  @Override
   public double encode(double value) {
-    return Math.max(0, Math.min(HEADROOM * targets.highest(), value)) / unit;
+    return learned(value) / unit;
   }
 
   @Override
@@ -85,10 +90,11 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
   }
 
   /**
-   * The shift with which these answers add up to their labels. Early stopping and means of
-   * logarithms both lower the sum. One item of the usual size on each side keeps it finite.
+   * Early stopping and means of logarithms both lower the sum. One item of the usual size on each
+   * side keeps it finite.
    */
-  double balancingShift(List<HeldOutAnswer> heldOut) {
+  @Override
+  public double balancingShift(List<HeldOutAnswer> heldOut) {
     double actual = heldOut.stream().mapToDouble(item -> encode(item.label()[0])).sum();
     double predicted =
         heldOut.stream().mapToDouble(item -> encode(targets.valueOf(item.answer()[0]))).sum();

@@ -12,6 +12,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -86,7 +87,8 @@ class ModelReadmeTest {
                     CellPart.flag(Kind.LEADING, 0, "8x"),
                     new CellPart(Kind.NUMBER, 0, "", 50, 30)),
                 number("age", NumericColumnFormat.DECIMAL_POINT, 28, 30, 14),
-                number("fare", NumericColumnFormat.DECIMAL_COMMA, 7, 1000, 600),
+                number("fare", NumericColumnFormat.DECIMAL_COMMA, 7, 1000, 600)
+                    .withZeros(ZeroCells.DASHES),
                 number("alone", NumericColumnFormat.YES_NO, 0, 0.4, 0.5),
                 new NumberInput(
                     "boarded",
@@ -112,6 +114,8 @@ class ModelReadmeTest {
     rows.add(row("22", "1.234,50 €", "female", "yes", "24.12.2001", "17:30", "c85", "C85"));
     rows.add(row("", "-5", "MALE", "no", "1.2.1999 08:15:30", "", "", ""));
     rows.add(row("NA", "0,5", "other", "true", "", "0:01", "NA", "NA"));
+    rows.add(row(" $-   ", "-", "male", "no", "", "", "", ""));
+    rows.add(row("-", "-,-- €", "male", "no", "", "", "", ""));
     Random random = new Random(3);
     for (int i = 0; i < 400; i++) {
       rows.add(row(COLUMNS.stream().map(name -> cell(random, name)).toArray(String[]::new)));

@@ -3,6 +3,7 @@ package io.trainyard.engine.onnx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
@@ -11,6 +12,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.ChunkCodec;
@@ -18,12 +20,15 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.train.LocalTrees;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
@@ -91,11 +96,17 @@ class ExpectedValuesTest {
   }
 
   private static InMemorySplitData rows(int count, long seed) {
+    return rows(count, seed, 0);
+  }
+
+  /** The loss is added to the first row. */
+  private static InMemorySplitData rows(int count, long seed, double loss) {
     Random random = new Random(seed);
     ByteBuffer raw = ByteBuffer.allocate(count * (Double.BYTES + Float.BYTES));
     random
         .doubles(count, -1, 1)
         .forEach(power -> raw.putDouble(cost(power, random)).putFloat((float) power));
+    raw.putDouble(0, raw.getDouble(0) + loss);
     return new InMemorySplitData(
         List.of(
             new ChunkCodec(SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Floats(1))
@@ -103,6 +114,10 @@ class ExpectedValuesTest {
   }
 
   private static Trained train(String answer) throws IOException {
+    return train(answer, 0);
+  }
+
+  private static Trained train(String answer, double hugeLoss) throws IOException {
     Hyperparameters settings =
         new Hyperparameters(
             5,
@@ -112,7 +127,8 @@ class ExpectedValuesTest {
             Map.of("keep", "best", "units", List.of(8), "trees", true, "answer", answer));
     ModelProvenance submitted = TrainedSamples.provenance(ModelType.MLP, SHAPE, 1, TABLE, settings);
     TrainingJob job =
-        TrainingJob.of(submitted.layout(), settings, rows(3000, 1), rows(2000, 2), rows(2000, 3));
+        TrainingJob.of(
+            submitted.layout(), settings, rows(3000, 1, hugeLoss), rows(2000, 2), rows(2000, 3));
     TrainingOutcome.Finished finished =
         LocalTrees.addTo(
             (TrainingOutcome.Finished)
@@ -125,14 +141,16 @@ class ExpectedValuesTest {
             job,
             finished.heldOut(),
             () -> {});
-    Judge judge = job.layout().target().judge(List.of(), model.provenance().calibration());
+    Assessment found =
+        Assessor.assess(
+                new FinishedTraining(model, job, finished.heldOut(), () -> {}),
+                new ValidationCurve(),
+                DataChanges.NONE)
+            .orElseThrow()
+            .assessment();
     return new Trained(
-        model,
-        Objects.requireNonNull(
-            judge.sums(
-                finished.heldOut().stream()
-                    .map(item -> judge.judge(item.position(), item.label(), item.answer()))
-                    .toList())));
+        model.withAssessment(Json.bytes(found)),
+        Objects.requireNonNull(Objects.requireNonNull(found.estimate()).sums()));
   }
 
   @ParameterizedTest
@@ -155,9 +173,19 @@ class ExpectedValuesTest {
     assertThat(typical.share()).isLessThan(0.2);
     assertThat(errors.withSums(typical).sentence())
         .contains("median", "typical values: they add up to");
-    assertThat(expected.sums().share()).isCloseTo(1, within(0.01));
+    assertThat(expected.sums().share()).isCloseTo(1, within(Sums.TOLERANCE));
     assertThat(errors.withSums(expected.sums()).sentence()).contains("the mean", "can be added up");
     assertThat(errors.withSums(expected.sums()).beatsBaseline()).isTrue();
+  }
+
+  /** The other 7,000 rows cost about 2,470,000. */
+  @Test
+  void aHugeLossAmongTheTrainingRowsCountsAlthoughNoHeldOutRowHasOne() throws IOException {
+    Sums sums = train(Sums.EXPECTED, 2_500_000).sums();
+
+    assertThat(sums.share()).isCloseTo(0.5, within(0.05));
+    assertThat(sums.addUp()).isFalse();
+    assertThat(Objects.requireNonNull(sums.deviation()).cause()).isEqualTo(Sums.Deviation.OUTLIERS);
   }
 
   @Test
@@ -185,6 +213,8 @@ class ExpectedValuesTest {
     }
     ExampleRuns.unpack(folder.resolve("onnx.zip"), folder);
     PredictedNumber own = expected.at(1);
+
+    assertThat(folder.resolve("README.md")).content().contains("so they can be added up");
 
     assertThat(
             Stream.of(ExampleRuns.java(folder, ".*onnxruntime.*").strip().split(" ", -1))

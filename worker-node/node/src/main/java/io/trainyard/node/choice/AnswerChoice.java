@@ -19,6 +19,9 @@ record AnswerChoice(TrainingData data) {
   /** Values over so many orders of magnitude are compared by their ratios, and not added up. */
   private static final double VAST = 2;
 
+  /** The mean distance from the median in deviations; 0.8 for normally distributed values. */
+  private static final double MOSTLY_ZERO = 0.5;
+
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     boolean open =
         data.kind().wholeTables().isEmpty()
@@ -36,6 +39,10 @@ record AnswerChoice(TrainingData data) {
 
   private static boolean isAmount(NumberLabel label) {
     NumberLabel.Targets targets = label.targets();
+    if (targets.lowest() < 0) {
+      // Such as claims with refunds, of which most are 0.
+      return label.median() == 0 && label.levels().spread() < MOSTLY_ZERO * targets.deviation();
+    }
     boolean skewed = targets.logOffset() != null && targets.deviation() >= SKEWED;
     return targets.lowest() == 0
         ? skewed || label.levels().spread() >= label.median()

@@ -19,6 +19,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
@@ -30,6 +31,7 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunViews;
 import io.trainyard.node.service.ExportRequest;
+import io.trainyard.node.service.NotFound;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -41,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -131,14 +134,28 @@ public record Exporter(
     if (span != null && span.details() != null) {
       return formatOfForecast(Objects.requireNonNull(run.datasetId()));
     }
+    if (hasNewestPreparation(run)) {
+      return 6;
+    }
     // Older versions refuse the unknown fields in the model's assessment.
     if (estimate != null && estimate.sums() != null) {
-      return 5;
+      Sums sums = estimate.sums();
+      return sums.deviation() == null && sums.leftOut() == null && !sums.answer().equals(Sums.MEAN)
+          ? 5
+          : 6;
     }
     if (estimate != null && estimate.rare() != null) {
       return 4;
     }
     return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
+  }
+
+  /** The model holds the preparation of its dataset, also in an export without that. */
+  private boolean hasNewestPreparation(Run run) {
+    return Optional.ofNullable(run.datasetId())
+        .flatMap(id -> NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(id)))
+        .filter(manifest -> DataKinds.formatOf(manifest) >= 6)
+        .isPresent();
   }
 
   /** The model holds the preparation of its dataset. If that is removed, it may have any field. */

@@ -22,6 +22,8 @@ class AnswerChoiceTest {
     "prices of houses, 500, 3000, 0, 0.4, typical",
     "concentrations, 0.001, 5, 0, 4, typical",
     "profits, -900, 10, , 2000, typical",
+    "claims with refunds, -900, 0, , 4000, expected",
+    "changes around zero, -900, 0, , 2000, typical",
     "scores, 0, 5000, , 2000, typical"
   })
   void onlySkewedAmountsGetExpectedValues(

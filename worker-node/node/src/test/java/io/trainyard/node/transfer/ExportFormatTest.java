@@ -24,6 +24,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.RareClass;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.service.ExportRequest;
 import java.io.IOException;
@@ -139,6 +140,19 @@ class ExportFormatTest {
         .isEqualTo(2);
     assertThat(formatOf(clusters.export(folder.resolve("rare.zip"), TwoClusters.CHILD)))
         .isEqualTo(4);
+  }
+
+  @Test
+  void aVerdictAboutRowsWithoutAnAmountNeedsFormat6() throws IOException {
+    Estimate estimate =
+        new Estimate("error", 5, 4, 6, 9, 99, null, null)
+            .withSums(new Sums(Sums.EXPECTED, 1, true, null, new Sums.LeftOut(50, 149)));
+    clusters.outcome =
+        result ->
+            result.withAssessment(Assessment.ofForecast(estimate, List.of(), List.of(), List.of()));
+    clusters.addSucceededRun(TwoClusters.RUN, null);
+
+    assertThat(formatOf(clusters.export(folder.resolve("sums.zip"), TwoClusters.RUN))).isEqualTo(6);
   }
 
   private static Preparation forecast(@Nullable SeriesReading reading) {

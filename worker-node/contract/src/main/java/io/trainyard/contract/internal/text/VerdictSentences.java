@@ -76,13 +76,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
   /** "Always guessing gives 20 %.", and what else a reader of the figure must know. */
   public String baseline(Estimate estimate) {
     Sums sums = estimate.sums();
-    String about =
-        sums == null
-            ? ""
-            : " "
-                + sentences.get(
-                    sums.addUp() ? "verdict.sums.expected" : "verdict.sums.typical",
-                    Math.round(100 * sums.share()));
+    String about = sums == null ? "" : " " + new SumsSentences(sentences).of(sums);
     return guessing(estimate)
         + about
         + (estimate.changed() == null ? "" : " " + sentences.get("verdict.changed"));
@@ -93,7 +87,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
       return fill("verdict.baseline.rare", estimate, "")
           + (estimate.rare().threshold() == null ? "" : " " + finds(estimate.rare()));
     }
-    if (estimate.sums() != null && estimate.sums().addUp()) {
+    if (estimate.sums() != null && estimate.sums().answer().equals(Sums.EXPECTED)) {
       return fill("verdict.baseline.expected", estimate, "");
     }
     return estimate.span() == null
@@ -127,7 +121,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
   /** What a comparison adds to the figure that ranks a run: "; finds 70 % of cases", or nothing. */
   public String inUse(Estimate estimate) {
     if (estimate.sums() != null) {
-      return "; " + sentences.get("verdict.inUse.sums", Math.round(100 * estimate.sums().share()));
+      return new SumsSentences(sentences).brief(estimate.sums()).map("; "::concat).orElse("");
     }
     return rareFigure(estimate)
         .or(

@@ -16,7 +16,8 @@ public enum CellKind {
       return EMPTY;
     }
     if (!Double.isNaN(NumberCells.parse(text, false))
-        || !Double.isNaN(NumberCells.parse(text, true))) {
+        || !Double.isNaN(NumberCells.parse(text, true))
+        || Dashes.hasCurrency(text)) {
       return NUMBER;
     }
     if (GapWords.isCertain(text) || GapWords.isPossible(text)) {

@@ -8,6 +8,7 @@ public final class CellText implements CharSequence {
   private char[] buffer = {};
   private int start;
   private int end;
+  private int paddedEnd;
 
   public static CellText of(String text) {
     CellText cell = new CellText();
@@ -19,12 +20,18 @@ public final class CellText implements CharSequence {
     buffer = text;
     start = from;
     end = to;
+    paddedEnd = to;
     while (start < end && isBlank(buffer[start])) {
       start++;
     }
     while (end > start && isBlank(buffer[end - 1])) {
       end--;
     }
+  }
+
+  /** How many blanks the file has behind the text. */
+  public int blanksBehind() {
+    return paddedEnd - end;
   }
 
   private static boolean isBlank(char c) {

@@ -28,6 +28,11 @@ public final class CellWords {
     return sorted(List.of(DecoratedNumber.CURRENCIES, DecoratedNumber.UNITS));
   }
 
+  /** Those of the units that are currencies. */
+  public static List<String> currencies() {
+    return sorted(List.of(DecoratedNumber.CURRENCIES));
+  }
+
   /** The names of each month in lower case, with blanks between them. */
   public static List<String> months() {
     return MonthNames.NAMES;

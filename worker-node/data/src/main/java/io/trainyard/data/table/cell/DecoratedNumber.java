@@ -55,7 +55,8 @@ final class DecoratedNumber {
     }
     String before = text.subSequence(0, start).toString().strip();
     String after = text.subSequence(afterLastDigit(text), text.length()).toString().strip();
-    return withoutMarks(withoutSign(before)) + withoutMarks(withoutSign(after));
+    // The mark in 49,- € belongs to the number.
+    return withoutMarks(withoutSign(before)) + withoutSign(StringUtils.stripStart(after, ".,"));
   }
 
   private static int firstDigit(CharSequence text) {
@@ -93,7 +94,7 @@ final class DecoratedNumber {
     return text.equals(".") || text.equals(",") ? "" : text;
   }
 
-  private static boolean isCurrency(String text) {
+  static boolean isCurrency(String text) {
     return CURRENCIES.contains(text)
         || (text.length() == 1 && Character.getType(text.charAt(0)) == Character.CURRENCY_SYMBOL);
   }

@@ -354,16 +354,9 @@ public final class ColumnDetection {
   public static int find(TableLayout layout, String option, String asked) {
     String name = asked.strip();
     List<String> names = layout.names();
-    if (names.contains(name)) {
-      return names.indexOf(name);
-    }
-    for (int i = 0; i < names.size(); i++) {
-      if (names.get(i).equalsIgnoreCase(name)) {
-        return i;
-      }
-    }
-    if (name.matches("[1-9]\\d{0,5}") && Integer.parseInt(name) <= names.size()) {
-      return Integer.parseInt(name) - 1;
+    int found = layout.position(name);
+    if (found >= 0) {
+      return found;
     }
     throw DatasetErrors.invalidOption(
             option,

@@ -1,5 +1,7 @@
 package io.trainyard.data.table.column;
 
+import io.trainyard.contract.dataset.ReadingOptions.Missing;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellText;
@@ -27,6 +29,9 @@ public final class ColumnProfile {
           text -> DateCells.parseDate(text, false), text -> DateCells.parseDate(text, true));
   private final NumberProfile times = new NumberProfile();
   private final TextProfile wording = new TextProfile();
+  private final DashProfile dashes = new DashProfile();
+  private ZeroCells zeros = ZeroCells.NONE;
+  private long guessedZeros;
   private long cells;
   private long empty;
   private long gaps;
@@ -52,12 +57,13 @@ public final class ColumnProfile {
 
   public void add(CellText cell) {
     cells++;
+    dashes.see(cell);
     if (cell.isEmpty()) {
       empty++;
     } else if (manyTexts) {
       examine(cell, 1);
     } else if (cell.length() > MAX_TEXT_LENGTH || !texts.count(cell)) {
-      finish();
+      examineCounted();
       manyTexts = true;
       examine(cell, 1);
     }
@@ -65,6 +71,39 @@ public final class ColumnProfile {
 
   /** Must be called once, after the last cell. */
   public void finish() {
+    finish(null);
+  }
+
+  /** The same with what the user said about the gaps of the column; null for nothing. */
+  public void finish(@Nullable Missing asked) {
+    examineCounted();
+    if (numbers.count() > 0 || (values() == 0 && dashes.withCurrency() > 0)) {
+      zeros =
+          asked == null
+              ? dashes.guess(unit, this::someTexts)
+              : asked == Missing.ZERO ? ZeroCells.GAPS : ZeroCells.NONE;
+    }
+    long count = zeroCells();
+    guessedZeros = asked == null ? count : 0;
+    if (count > 0) {
+      numbers.add("0", count);
+    } else if (asked != null) {
+      possibleGaps += dashes.withCurrency();
+    } else if (dashes.withCurrency() > 0) {
+      examineWord(dashes.example(), dashes.withCurrency());
+    }
+  }
+
+  private long zeroCells() {
+    return switch (zeros) {
+      case NONE -> 0;
+      case CURRENCY_DASHES -> dashes.withCurrency();
+      case DASHES -> dashes.withCurrency() + dashes.bare();
+      case GAPS -> dashes.withCurrency() + empty + gaps + possibleGaps;
+    };
+  }
+
+  private void examineCounted() {
     for (int i = 0; !manyTexts && i < texts.size(); i++) {
       examine(texts.word(i), texts.count(i));
     }
@@ -73,7 +112,13 @@ public final class ColumnProfile {
   private void examine(CharSequence text, long count) {
     if (numbers.add(text, count)) {
       examineUnit(NumberCells.unit(text), count);
-    } else if (GapWords.isCertain(text)) {
+    } else if (!dashes.add(text, count)) {
+      examineOther(text, count);
+    }
+  }
+
+  private void examineOther(CharSequence text, long count) {
+    if (GapWords.isCertain(text)) {
       gaps += count;
     } else if (GapWords.isPossible(text)) {
       possibleGaps += count;
@@ -115,12 +160,26 @@ public final class ColumnProfile {
 
   /** Cells that are empty or say that a value is missing. */
   public long gaps() {
-    return empty + gaps;
+    return zeros == ZeroCells.GAPS ? 0 : empty + gaps;
+  }
+
+  /** Which cells without a digit are 0, if the column is read as numbers. */
+  public ZeroCells zeros() {
+    return zeros;
+  }
+
+  /** How many dashes count as 0 although nobody said so. */
+  long guessedZeros() {
+    return guessedZeros;
+  }
+
+  DashProfile dashes() {
+    return dashes;
   }
 
   /** Whether its cells that are not empty differ. */
   public boolean varies() {
-    return manyTexts || texts.size() > 1;
+    return manyTexts || texts.size() > 1 || (zeros == ZeroCells.GAPS && empty > 0);
   }
 
   /** Cells with a word such as "none", which means a missing value among numbers. */
@@ -175,7 +234,9 @@ public final class ColumnProfile {
 
   /** The unit of most of its values; empty if they have none, or not always the same. */
   public String unit() {
-    return mixedUnits || 2 * cellsWithUnit <= cells - empty - gaps - possibleGaps ? "" : unit;
+    long zeroDashes = zeros == ZeroCells.NONE ? 0 : dashes.withCurrency();
+    long written = cells - empty - gaps - possibleGaps - zeroDashes;
+    return mixedUnits || 2 * cellsWithUnit <= written ? "" : unit;
   }
 
   boolean hasUnit() {

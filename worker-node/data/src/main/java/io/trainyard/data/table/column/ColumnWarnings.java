@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Dashes;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ public final class ColumnWarnings {
                         column.range().countOf(number))));
     NumericColumnFormat syntax = column.syntax();
     if (syntax != null && syntax != NumericColumnFormat.YES_NO) {
-      CellParser parser = CellParser.of(syntax);
+      CellParser parser = Dashes.asZero(column.zeros(), CellParser.of(syntax));
       List<String> odd =
           profile.someTexts().stream()
               .filter(text -> CellKind.of(text) != CellKind.GAP)

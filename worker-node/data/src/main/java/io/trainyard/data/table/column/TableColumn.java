@@ -2,6 +2,7 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.List;
@@ -102,6 +103,11 @@ public record TableColumn(
   /** Whether the column is the label, and that is a number. */
   public boolean isNumberLabel() {
     return use == ColumnUse.CLASS && syntax != null;
+  }
+
+  /** Which cells without a digit are 0. */
+  public ZeroCells zeros() {
+    return syntax == null || syntax.isNumber() ? profile.zeros() : ZeroCells.NONE;
   }
 
   /** The values of a column of words or classes. */

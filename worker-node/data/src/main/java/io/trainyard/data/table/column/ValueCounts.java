@@ -1,6 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Dashes;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -36,7 +37,8 @@ final class ValueCounts {
   }
 
   private static long[] counts(TableColumn column) {
-    CellParser parser = CellParser.of(Objects.requireNonNull(column.syntax()));
+    CellParser parser =
+        Dashes.asZero(column.zeros(), CellParser.of(Objects.requireNonNull(column.syntax())));
     WordCounts texts = column.profile().texts();
     NumberProfile range = column.range();
     long[] counts = new long[(int) range.width() + 1];

@@ -73,4 +73,23 @@ public record TableLayout(
   public boolean hasSemicolons() {
     return dialect.delimiter() == ';';
   }
+
+  /**
+   * The column that an option gives by its name or else by its number from 1; -1 if there is none.
+   */
+  public int position(String asked) {
+    String name = asked.strip();
+    if (names.contains(name)) {
+      return names.indexOf(name);
+    }
+    for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).equalsIgnoreCase(name)) {
+        return i;
+      }
+    }
+    if (name.matches("[1-9]\\d{0,5}") && Integer.parseInt(name) <= names.size()) {
+      return Integer.parseInt(name) - 1;
+    }
+    return -1;
+  }
 }

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.table.ImportCellReader;
@@ -14,6 +15,7 @@ import io.trainyard.data.table.RowPreparer;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.Dashes;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.data.table.cell.TextCells;
@@ -101,7 +103,8 @@ public final class PredictionRowPreparer {
       CellParser gaps = CellParser.of(NumericColumnFormat.DECIMAL_POINT);
       return new RewrittenNumbers(
           number,
-          ImportCellReader.numberParser(syntax, input.gaps().stream().map(gaps::parse).toList()));
+          ImportCellReader.numberParser(
+              syntax, input.gaps().stream().map(gaps::parse).toList(), Dashes.zerosOf(number)));
     }
     return new RewrittenWords(((CategoryInput) input).values());
   }
@@ -169,10 +172,18 @@ public final class PredictionRowPreparer {
         cells[i] = folded.get(name.toLowerCase(Locale.ROOT));
         if (i < inputs.size() && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
           ofRow.addMissing(inputs.get(i));
+          continue;
         }
+      }
+      if (cells[i] == null && i < inputs.size() && gapsAreZero(inputs.get(i))) {
+        cells[i] = 0;
       }
     }
     return cells;
+  }
+
+  private static boolean gapsAreZero(InputColumn input) {
+    return input instanceof NumberInput number && number.zeros() == ZeroCells.GAPS;
   }
 
   private String text(TextColumn column, @Nullable Object cell, PredictionRowNotes ofRow) {

@@ -159,7 +159,7 @@ public final class TableRows implements Closeable {
 
   private static Optional<CellParser> numberParser(TableColumn label) {
     return Optional.ofNullable(label.syntax())
-        .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers()));
+        .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers(), label.zeros()));
   }
 
   /** Returns the next row as texts by column name, or empty after the last one. */

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.table.cell.CellWords;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.engine.encoder.Embedding;
@@ -54,6 +55,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
         .with("yesWords", literals(CellWords.yes()))
         .with("noWords", literals(CellWords.no()))
         .with("unitWords", literals(CellWords.units()))
+        .with("currencyWords", literals(CellWords.currencies()))
         .with("monthNames", literals(CellWords.months()));
   }
 
@@ -80,7 +82,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     return Map.of(
         "name", Templates.cell(input.name()),
         "standardised", true,
-        "cells", cells(input.syntax()),
+        "cells", cells(input.syntax()) + zeros(input),
         "mean", input.mean(),
         "deviation", input.deviation(),
         "derived", input.derived().stream().map(TableExport::formula).toList(),
@@ -118,6 +120,15 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
       case WEEKDAY -> "(weekday from 1 for Monday" + scaled;
       case DAY -> "(day of the month" + scaled;
       case MONTH -> "(month" + scaled;
+    };
+  }
+
+  /** What a README adds about the cells of a column that does not follow the usual rule. */
+  static String zeros(NumberInput input) {
+    return switch (input.zeros() == null ? ZeroCells.NONE : input.zeros()) {
+      case NONE -> "";
+      case CURRENCY_DASHES, DASHES -> "; a dash of accounts is 0";
+      case GAPS -> "; a gap is 0";
     };
   }
 

@@ -79,7 +79,7 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
           + ", or another text";
     }
     return switch (((NumberInput) column).syntax()) {
-      case DECIMAL_POINT, DECIMAL_COMMA -> "a number";
+      case DECIMAL_POINT, DECIMAL_COMMA -> "a number" + TableExport.zeros((NumberInput) column);
       case YES_NO -> "1 for yes, 0 for no";
       case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST ->
           "seconds since 1970 in UTC (from 1979 on also ms, µs or ns)";

@@ -1,6 +1,7 @@
 package io.trainyard.node.dataset.loading;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
@@ -14,7 +15,9 @@ import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.ItemMetadata;
+import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.version.VersionChain;
+import io.trainyard.node.service.NotFound;
 import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -167,6 +171,16 @@ public final class DatasetLoader implements AutoCloseable {
     } catch (CorruptBlobException e) {
       throw new CorruptDatasetException(id, e);
     }
+  }
+
+  /** How many rows the import left out because their label was no number. Blocking. */
+  public long rowsWithoutNumber(String id) {
+    List<String> warnings =
+        NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.find(id).warnings())
+            .orElse(List.of());
+    return NoteCodes.find(Set.of(ImportNote.ROWS_WITHOUT_NUMBER), warnings).stream()
+        .mapToLong(note -> (Long) note.values().get(1))
+        .sum();
   }
 
   @Override

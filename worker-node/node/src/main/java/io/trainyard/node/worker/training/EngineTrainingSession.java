@@ -1,12 +1,14 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.assessment.AllLabels;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
@@ -166,7 +168,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       return fineTune(prepared, plain, start);
     }
     TrainingJob job = prepared.startingState().applyTo(plain, attemptSpec.steering());
-    return train(prepared, job, start, new ModelMaker.Plain(submitted, job));
+    return train(
+        prepared, job, labels(prepared, plain), start, new ModelMaker.Plain(submitted, job));
   }
 
   private SessionOutcome fineTune(Prepared prepared, TrainingJob frozen, long loadStart)
@@ -188,10 +191,21 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                 data,
                 reporter,
                 control)) {
+      tuning.noteCutTexts(resources.weights());
       TrainingJob job =
           tuning.job(plain -> prepared.startingState().applyTo(plain, attemptSpec.steering()));
-      return train(prepared, job, loadStart, tuning);
+      return train(prepared, job, labels(prepared, frozen), loadStart, tuning);
     }
+  }
+
+  private AllLabels labels(Prepared prepared, TrainingJob plain) {
+    boolean number = NumberLabel.of(prepared.manifest().preparation()) != null;
+    return new AllLabels(
+        plain,
+        number
+            ? control.retryUntilStop(
+                () -> resources.data().rowsWithoutNumber(attemptSpec.datasetId()))
+            : 0);
   }
 
   /** What to train, and the state to start from. */
@@ -240,7 +254,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             + (iteration == 0 ? "" : ", from iteration " + iteration));
   }
 
-  private SessionOutcome train(Prepared prepared, TrainingJob job, long loadStart, ModelMaker maker)
+  private SessionOutcome train(
+      Prepared prepared, TrainingJob job, AllLabels labels, long loadStart, ModelMaker maker)
       throws IOException {
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS;
     DataChanges changes =
@@ -286,7 +301,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(maker.make(trees.addTo(finished), answers), changes, loadSeconds)
+          ? finish(maker.make(trees.addTo(finished), answers), changes, labels, loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
@@ -309,9 +324,10 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome finish(
-      ModelSaver.Candidate candidate, DataChanges changes, double loadSeconds) throws IOException {
+      ModelSaver.Candidate candidate, DataChanges changes, AllLabels labels, double loadSeconds)
+      throws IOException {
     ModelAssessor assessor =
-        new ModelAssessor(curve, resources.weights(), changes, candidate.known());
+        new ModelAssessor(curve, resources.weights(), changes, candidate.known(), labels);
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {
       RunResult result =

@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.Split;
@@ -13,6 +14,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.FineTuningFindings;
 import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
@@ -55,6 +57,8 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   /** What a run without fine-tuning would give. */
   private @Nullable Finished baseline;
 
+  private Optional<Finding> cutTexts = Optional.empty();
+
   /**
    * @param frozen the run's job, on the embeddings of the frozen encoder
    * @param continuesModel whether it continues a model that has beaten the frozen encoder
@@ -75,6 +79,12 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     this.finalItems = data.finalItems(submitted);
     this.reporter = reporter;
     this.control = control;
+  }
+
+  /** Says in the log, and later in the result, how many texts are too long for the encoder. */
+  void noteCutTexts(WeightsSource weights) throws IOException {
+    cutTexts = data.cutTexts(submitted, weights, control::step);
+    cutTexts.ifPresent(finding -> reporter.info(finding.text()));
   }
 
   /**
@@ -167,7 +177,11 @@ final class FineTuning implements ModelMaker, AutoCloseable {
         finished,
         TrainingAnswers.NONE,
         choice.seconds(),
-        assessment -> overruled ? assessment : FineTuningFindings.addTo(assessment, verdict));
+        assessment -> {
+          Assessment noted =
+              cutTexts.map(cut -> FineTuningFindings.addTo(assessment, cut)).orElse(assessment);
+          return overruled ? noted : FineTuningFindings.addTo(noted, verdict);
+        });
   }
 
   private TrainingJob embedded(Finished tuned, Runnable step) {

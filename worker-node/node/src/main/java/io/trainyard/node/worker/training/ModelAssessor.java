@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.AllLabels;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
@@ -28,7 +29,11 @@ import org.slf4j.LoggerFactory;
 
 /** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
 record ModelAssessor(
-    ValidationCurve curve, WeightsSource weights, DataChanges changes, TrainingAnswers known) {
+    ValidationCurve curve,
+    WeightsSource weights,
+    DataChanges changes,
+    TrainingAnswers known,
+    AllLabels labels) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
@@ -93,7 +98,9 @@ record ModelAssessor(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
       return Assessor.assess(
-          new FinishedTraining(model, job, heldOut, known, () -> step(control)), curve, changes);
+          new FinishedTraining(model, job, heldOut, known, labels, () -> step(control)),
+          curve,
+          changes);
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {

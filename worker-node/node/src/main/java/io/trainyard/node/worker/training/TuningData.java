@@ -1,22 +1,31 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemFile;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TemporaryFiles;
+import io.trainyard.engine.encoder.CutTexts;
 import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.tuning.FinalItems;
 import io.trainyard.engine.tuning.TunableEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the owner or a helper of a fine-tuning has opened: the items on its disk, and the encoder.
@@ -72,6 +81,27 @@ record TuningData(ItemFile items, TunableEncoder encoder, int batchSize) impleme
   /** The items for a network {@link Network#behind} the encoder. */
   SplitData positions(Split split) {
     return items.view(split, items.items(split), batchSize, position -> new float[] {position});
+  }
+
+  /** Empty unless the items have texts that are longer than the encoder reads. */
+  Optional<Finding> cutTexts(ModelProvenance run, WeightsSource weights, Runnable step)
+      throws IOException {
+    Encoder used = encoderOf(run).encoder();
+    if (used.input() != Encoder.Input.TEXTS) {
+      return Optional.empty();
+    }
+    Iterator<String> texts =
+        IntStream.range(0, Stream.of(Split.values()).mapToInt(items::items).sum())
+            .peek(position -> step.run())
+            .mapToObj(items::content)
+            .flatMap(item -> item.texts().stream())
+            .iterator();
+    CutTexts found = CutTexts.count(used, weights, texts);
+    return found.cut() == 0
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.TEXTS_CUT.with(
+                Remedy.none(), found.cut(), found.texts(), found.maxTokens()));
   }
 
   FinalItems finalItems(ModelProvenance run) {

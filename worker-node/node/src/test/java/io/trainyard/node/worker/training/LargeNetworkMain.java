@@ -9,6 +9,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.engine.assessment.AllLabels;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.TrainingAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
@@ -120,7 +121,11 @@ public final class LargeNetworkMain implements TrainingListener {
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
             new ModelAssessor(
-                new ValidationCurve(), file -> folder, DataChanges.NONE, TrainingAnswers.NONE))
+                new ValidationCurve(),
+                file -> folder,
+                DataChanges.NONE,
+                TrainingAnswers.NONE,
+                new AllLabels(job, 0)))
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null, null),
             new ModelMaker.Plain(submitted, job)

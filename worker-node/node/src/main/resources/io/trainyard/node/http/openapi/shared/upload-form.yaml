@@ -90,6 +90,12 @@ multipart/form-data:
         description: >-
           For a table: columns to learn from as text, by name or by number from 1, as a JSON list
           such as `["review"]`. Columns of sentences are detected.
+      gaps:
+        type: string
+        description: >-
+          For a table: whether the empty cells and dashes of single columns of numbers are `zero` or
+          `unknown`, as a JSON object such as `{"cost":"zero"}`. In other columns, only the dashes
+          of accounts are 0.
       resize:
         type: string
         description: >-
