@@ -26,10 +26,12 @@ public record RemarkTexts(Translations texts) {
         .unfamiliarCell(cell.column(), cell.value(), cell.lowest(), cell.highest());
   }
 
-  /** About cells that were unreadable or filled. */
+  /** About cells that were unreadable or filled, and what was done to a picture. */
   public List<String> notes(Prediction prediction) {
-    return Objects.requireNonNullElse(prediction.notes(), List.<String>of()).stream()
-        .map(texts.importNotes()::of)
+    return Stream.concat(
+            Objects.requireNonNullElse(prediction.notes(), List.<String>of()).stream()
+                .map(texts.importNotes()::of),
+            new ItemSentences(texts.sentences()).picture(prediction.picture()).stream())
         .toList();
   }
 }

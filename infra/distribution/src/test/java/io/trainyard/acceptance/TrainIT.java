@@ -89,6 +89,19 @@ class TrainIT {
     cluster.succeed("model", "unlabel", "production");
   }
 
+  @Test
+  void aDigitOnDimPaperIsRecognisedInAnySize(@TempDir Path folder) throws IOException {
+    String run = trained(ModelType.CNN).path("runId").asText();
+    for (int side : new int[] {28, 300}) {
+      String picture = DrawnDigits.seven(folder, side).toString();
+
+      assertThat(cluster.succeed("predict", run, picture).out())
+          .contains(picture + "  7 ", "Picture: inverted; cut out and placed as in training");
+      assertThat(cluster.succeed("predict", run, picture, "--invert", "no").out())
+          .contains("Unlike the training data", "Try --invert yes.");
+    }
+  }
+
   private JsonNode trained(ModelType model) {
     String name = model.name().toLowerCase(Locale.ROOT);
     return TRAINED.computeIfAbsent(

@@ -15,6 +15,7 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.Checkpoint;
@@ -60,6 +61,8 @@ final class FakeModelApi extends ModelApi {
   String answersCsv = "";
   @Nullable Path answersFile;
 
+  @Nullable PictureUse pictureUse;
+
   @Override
   public List<ModelView> list() {
     check();
@@ -90,7 +93,7 @@ final class FakeModelApi extends ModelApi {
         1,
         1200,
         classes,
-        null,
+        pictureUse,
         3.2,
         true);
   }

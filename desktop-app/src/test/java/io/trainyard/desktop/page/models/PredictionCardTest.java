@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
@@ -100,6 +101,29 @@ class PredictionCardTest {
           assertThat(words(card)).contains("no tags");
           return card;
         });
+  }
+
+  @Test
+  void saysWhatWasDoneToAPicture() throws Exception {
+    api.pictureUse = new PictureUse(300, 200, true, true).with(true, true);
+    ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
+    PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
+    List<String> shown =
+        onWindow(
+            () -> {
+              PredictionCard card =
+                  new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+              StackPane root = new StackPane(card);
+              root.getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
+              StyleSheets.apply(new Scene(root, NARROWEST, 356), Theme.LIGHT);
+              prediction.ask(new ModelQuestion.FileItem(() -> new byte[1]));
+              held.doAll();
+              root.applyCss();
+              root.layout();
+              return words(card);
+            });
+
+    assertThat(shown).contains("Picture: inverted; cleaned; cut out; lines thickened.");
   }
 
   /** The name as it is drawn, perhaps shortened. */

@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.label.ClassColumns;
+import io.trainyard.contract.internal.text.ItemSentences;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
@@ -16,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +30,7 @@ final class PredictionCsvFile implements PredictionView {
   private final List<List<String>> rows = new ArrayList<>();
   private List<String> answers = List.of("prediction", "probability");
   private List<String> ofClasses = List.of();
+  private final Map<String, Integer> preparations = new LinkedHashMap<>();
   private final FailedFiles failed = new FailedFiles();
 
   PredictionCsvFile(Path target, TerminalOutput terminal) {
@@ -37,6 +41,9 @@ final class PredictionCsvFile implements PredictionView {
   @Override
   public void show(Path file, Prediction prediction) {
     add(file.toString(), marked(prediction));
+    ItemSentences.PLAIN
+        .picture(prediction.picture())
+        .ifPresent(done -> preparations.merge(done, 1, Integer::sum));
     // The table has no column for them, and one may say that only a part of the file was used.
     Stream.ofNullable(prediction.notes())
         .flatMap(List::stream)
@@ -116,6 +123,8 @@ final class PredictionCsvFile implements PredictionView {
     } catch (IOException e) {
       throw new UsageException("\"" + target + "\" cannot be written: " + e.getMessage() + ".", e);
     }
+    preparations.forEach(
+        (done, count) -> terminal.notice(done + " (" + QuantityFormat.count(count, "file") + ")"));
     failed.print(terminal);
     terminal.print("%s answered. The answers are in %s.".formatted(answeredFiles(), target));
   }

@@ -3,6 +3,7 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.ItemSentences;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
@@ -39,6 +40,9 @@ final class PredictionText implements PredictionView {
       lastModel = model;
     }
     terminal.print(name + "  " + answer(prediction));
+    ItemSentences.PLAIN
+        .picture(prediction.picture())
+        .ifPresent(done -> terminal.print(terminal.style().dim("  " + done)));
     prediction.remarks().forEach(remark -> terminal.print("  " + Words.safe(remark)));
   }
 

@@ -172,7 +172,8 @@ class PredictCommandTest {
             "predictions?top=2&invert=auto&fit=auto");
     assertThat(cluster.lines())
         .contains(
-            MODEL_LINE, first + "  cat 75.00 %  3.0 ms", item + "  7 99.31 %, 1 0.52 %  3.4 ms");
+            MODEL_LINE, first + "  cat 75.00 %  3.0 ms", item + "  7 99.31 %, 1 0.52 %  3.4 ms")
+        .contains("  Picture: inverted; cut out and placed as in training.");
   }
 
   @Test

@@ -189,6 +189,11 @@ public enum ImportNote {
   CLIP_CUT_OFF,
   ITEM_UNFAMILIAR,
   ITEMS_UNFAMILIAR,
+  PICTURE_CUT_OUT,
+  PICTURE_NOT_CUT_OUT,
+  PICTURE_OPPOSITE,
+  PICTURE_WITHOUT_INK,
+  PICTURE_CHANGED,
   PERSONS_GROUPED,
   PERSONS_TESTED,
   /** This and the following are reasons to leave out a column. */

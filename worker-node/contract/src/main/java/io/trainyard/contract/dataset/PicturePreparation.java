@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
+import io.trainyard.contract.dataset.picture.PictureStyle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param numberLabel null unless the label is a number
  * @param tagLabel null unless the label is tags
  * @param table null unless the pictures were the rows of a table
+ * @param style null unless the pictures show drawings or objects on a plain background, and in
+ *     older datasets
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PicturePreparation(
@@ -19,7 +22,8 @@ public record PicturePreparation(
     @Nullable Integer white,
     @Nullable NumberLabel numberLabel,
     @Nullable TagLabel tagLabel,
-    @Nullable PictureColumns table)
+    @Nullable PictureColumns table,
+    @Nullable PictureStyle style)
     implements Preparation {
   public PicturePreparation {
     if (white != null && white < 1) {
@@ -33,7 +37,7 @@ public record PicturePreparation(
       @Nullable Integer white,
       @Nullable NumberLabel numberLabel,
       @Nullable TagLabel tagLabel) {
-    this(fit, white, numberLabel, tagLabel, null);
+    this(fit, white, numberLabel, tagLabel, null, null);
   }
 
   /** For pictures with classes or a number. */
@@ -53,7 +57,11 @@ public record PicturePreparation(
 
   /** The same for pictures that came from these columns. */
   public PicturePreparation from(@Nullable PictureColumns columns) {
-    return new PicturePreparation(fit, white, numberLabel, tagLabel, columns);
+    return new PicturePreparation(fit, white, numberLabel, tagLabel, columns, style);
+  }
+
+  public PicturePreparation with(PictureStyle measured) {
+    return new PicturePreparation(fit, white, numberLabel, tagLabel, table, measured);
   }
 
   /** How a picture of another size or shape is fitted. */

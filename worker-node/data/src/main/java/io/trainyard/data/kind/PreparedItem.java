@@ -5,6 +5,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param picture how a picture was converted; null for other items
  * @param notes about cells that were unreadable or filled
+ * @param doubt the likely cause, which is noted if the model finds the item unfamiliar
  */
-public record PreparedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
+public record PreparedItem(
+    ItemContent content, @Nullable PictureUse picture, List<String> notes, @Nullable String doubt) {
+  public PreparedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
+    this(content, picture, notes, null);
+  }
+
+  /** The notes for an answer. */
+  public List<String> notes(boolean unfamiliar) {
+    return unfamiliar && doubt != null
+        ? Stream.concat(Stream.of(doubt), notes.stream()).toList()
+        : notes;
+  }
+
   /** Throws INVALID_ITEM if the item has notes. */
   public PreparedItem strictly() {
     refuseNotes(notes);

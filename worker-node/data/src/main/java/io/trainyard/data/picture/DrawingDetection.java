@@ -10,12 +10,15 @@ import io.trainyard.data.picture.file.ChannelPixels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how pictures should be prepared for a dataset that has no picture files. */
 public final class DrawingDetection {
   private static final int SAMPLES = 100;
   private static final double MIN_SHARE = 0.9;
+  private static final float BORDER_TOLERANCE = 32;
+  private static final float MIN_CONTRAST = 48;
 
   private DrawingDetection() {}
 
@@ -43,10 +46,21 @@ public final class DrawingDetection {
     int drawings = 0;
     for (long i = 0; i < samples; i++) {
       ChannelPixels item = item(items, order.indexAt(i));
-      drawings +=
-          !DrawingItemConverter.hasLightBorder(item) && DrawingNormalizer.isDrawing(item) ? 1 : 0;
+      drawings += isLightDrawing(item) ? 1 : 0;
     }
     return drawings >= MIN_SHARE * samples;
+  }
+
+  private static boolean isLightDrawing(ChannelPixels item) {
+    float[] border = item.borderValues();
+    float paper = item.borderMedian();
+    long quiet =
+        IntStream.range(0, border.length)
+            .filter(i -> Math.abs(border[i] - paper) <= BORDER_TOLERANCE)
+            .count();
+    return !item.hasLightBorder()
+        && quiet >= MIN_SHARE * border.length
+        && item.brightest() - paper >= MIN_CONTRAST;
   }
 
   private static ChannelPixels item(IndexedItems items, long index) throws IOException {

@@ -102,7 +102,8 @@ record PictureItemPreparer(
               () -> picture.file(PictureUse.MAX_STORED_FILE_BYTES),
               heifConversion::apply,
               file -> PredictionItem.of(file, shape, trained, picture.invert(), picture.fit()));
-      return new PreparedItem(content(made.item()), made.use(), List.of());
+      String doubt = new PictureDoubt(shape, trained).about(picture, made).orElse(null);
+      return new PreparedItem(content(made.item()), made.use(), List.of(), doubt);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(e);
     } catch (IOException e) {

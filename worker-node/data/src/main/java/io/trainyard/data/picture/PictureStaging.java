@@ -22,6 +22,7 @@ import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.picture.ink.StyleMeasurement;
 import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItemSource;
@@ -111,7 +112,7 @@ final class PictureStaging {
         used,
         !own.equals(used),
         item.isColoured(),
-        !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item)));
+        !ChannelPixels.grey(item).hasLightBorder());
   }
 
   void add(PictureArchive.Picture picture, Optional<Fitted> fitted) throws IOException {
@@ -155,12 +156,14 @@ final class PictureStaging {
         files.split(
             shape.size(), List.of(), new PictureSketcher(shape, coloured && !options.grey()));
     Function<StagedItems, IndexedItems> items = some -> stored(some, shape);
-    return files.toDataset(
-        staged,
-        DatasetManifest.IMAGE_CLASSIFICATION,
-        items,
-        preparation(items.apply(staged.training())).from(table),
-        SplitItems.Preview.NONE);
+    ParsedDataset dataset =
+        files.toDataset(
+            staged,
+            DatasetManifest.IMAGE_CLASSIFICATION,
+            items,
+            preparation(items.apply(staged.training())).from(table),
+            SplitItems.Preview.NONE);
+    return StyleMeasurement.addTo(dataset, scaled > 0);
   }
 
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */

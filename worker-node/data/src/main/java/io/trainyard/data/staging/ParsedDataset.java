@@ -60,6 +60,26 @@ public record ParsedDataset(
     tableColumns = List.copyOf(tableColumns);
   }
 
+  /** The same dataset with a more complete preparation. */
+  public ParsedDataset with(Preparation completed) {
+    return new ParsedDataset(
+        kind,
+        training,
+        validation,
+        test,
+        balance,
+        features,
+        columns,
+        rows,
+        faultCount,
+        firstFaults,
+        warnings,
+        completed,
+        tableColumns,
+        arrangement,
+        stagedFiles);
+  }
+
   /** The same dataset with a further warning, which comes first. */
   public ParsedDataset with(DataWarning warning) {
     Arrangement warned =

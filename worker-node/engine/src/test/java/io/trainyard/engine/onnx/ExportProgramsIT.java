@@ -4,12 +4,15 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.picture.PictureStyle;
+import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.encoder.PublishedWeights;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.TestModels;
@@ -117,6 +120,40 @@ class ExportProgramsIT {
     Path file = folder.resolve("picture.png");
     ImageIO.write(picture, "png", file.toFile());
     PicturePreparation preparation = new PicturePreparation(Fit.DRAWING);
+    TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
+    export(model, preparation);
+
+    byte[] item =
+        PredictionItem.of(
+                Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
+            .item();
+    assertAnswers(model, TestModels.predict(model, List.of(item))[0], 2e-2, List.of("picture.png"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2", "false, 30"})
+  void forADrawingInTheShadeWithAMeasuredStyle(boolean lines, int pen) throws Exception {
+    ItemShape shape = ItemShape.of(28, 28);
+    BufferedImage picture = new BufferedImage(200, 150, BufferedImage.TYPE_INT_RGB);
+    for (int i = 0; i < 200 * 150; i++) {
+      int right = i % 200 - 40;
+      int up = 110 - i / 200;
+      boolean ink =
+          Math.min(right, up) >= 0 && Math.min(right, up) < pen && Math.max(right, up) < 80;
+      picture.setRGB(i % 200, i / 200, 0x010101 * (ink ? 20 : 140 - i % 200 / 4));
+    }
+    Path file = folder.resolve("picture.png");
+    ImageIO.write(picture, "png", file.toFile());
+    PictureStyle mnist = KnownStyles.MNIST;
+    Measure middle = new Measure(0.5, 0.5, 0.5, false);
+    PictureStyle objects =
+        new PictureStyle(
+            mnist.paper(),
+            new PictureStyle.Ink(true, mnist.ink().contrast(), null, false),
+            new PictureStyle.Place(new Measure(1, 1, 1, false), middle, middle, false),
+            false);
+    PicturePreparation preparation =
+        new PicturePreparation(Fit.DRAWING).with(lines ? mnist : objects);
     TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
     export(model, preparation);
 

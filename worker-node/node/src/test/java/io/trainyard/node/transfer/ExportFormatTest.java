@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.SeriesPreparation;
@@ -26,6 +27,7 @@ import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.transfer.ExportIndex;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.node.service.ExportRequest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -55,6 +57,14 @@ class ExportFormatTest {
     store("table", DatasetManifest.TABULAR_CLASSIFICATION, table, null);
 
     assertThat(formatOf("animals", "table")).isEqualTo(2);
+  }
+
+  @Test
+  void picturesWithAStyleNeedFormat6() throws IOException {
+    PicturePreparation plain = new PicturePreparation(PicturePreparation.Fit.PAD);
+    store("drawings", DatasetManifest.IMAGE_CLASSIFICATION, plain.with(KnownStyles.MNIST), null);
+
+    assertThat(formatOf("animals", "drawings")).isEqualTo(6);
   }
 
   @Test

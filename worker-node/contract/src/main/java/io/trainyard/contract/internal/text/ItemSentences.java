@@ -1,5 +1,10 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.model.PictureUse;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the words about a single item by what is known of it. */
@@ -15,6 +20,25 @@ public record ItemSentences(Sentences sentences) {
     return column == null
         ? sentences.get("fault.line", file, line.toString())
         : sentences.get("fault.column", file, line.toString(), column);
+  }
+
+  /** Says what was done to a picture; empty if it was only scaled. */
+  public Optional<String> picture(@Nullable PictureUse use) {
+    if (use == null) {
+      return Optional.empty();
+    }
+    String steps =
+        Stream.of(
+                Map.entry("picture.inverted", use.inverted()),
+                Map.entry("picture.cleaned", Boolean.TRUE.equals(use.cleaned())),
+                Map.entry("picture.centred", use.centred()),
+                Map.entry("picture.thickened", Boolean.TRUE.equals(use.thickened())))
+            .filter(Map.Entry::getValue)
+            .map(step -> sentences.get(step.getKey()))
+            .collect(Collectors.joining("; "));
+    return steps.isEmpty()
+        ? Optional.empty()
+        : Optional.of(sentences.get("picture.prepared", steps));
   }
 
   /**

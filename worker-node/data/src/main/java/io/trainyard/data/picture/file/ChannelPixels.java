@@ -62,6 +62,10 @@ public record ChannelPixels(int width, int height, float[] values) {
     return border[border.length / 2];
   }
 
+  public boolean hasLightBorder() {
+    return borderMedian() > WHITE / 2;
+  }
+
   public float brightest() {
     float most = 0;
     for (float value : values) {
@@ -76,6 +80,24 @@ public record ChannelPixels(int width, int height, float[] values) {
       System.arraycopy(values, (y + row) * width + x, part, row * partWidth, partWidth);
     }
     return new ChannelPixels(partWidth, partHeight, part);
+  }
+
+  /** Places the channel on a uniform background of a larger size. */
+  public ChannelPixels placed(int columns, int rows, int x, int y, float background) {
+    float[] whole = new float[columns * rows];
+    Arrays.fill(whole, background);
+    for (int row = 0; row < height; row++) {
+      System.arraycopy(values, row * width, whole, (y + row) * columns + x, width);
+    }
+    return new ChannelPixels(columns, rows, whole);
+  }
+
+  /** Rounds the values into one channel of an item of the same size. */
+  public void writeTo(byte[] item, int channel) {
+    int channels = item.length / values.length;
+    for (int i = 0; i < values.length; i++) {
+      item[i * channels + channel] = (byte) Math.round(Math.max(0, Math.min(WHITE, values[i])));
+    }
   }
 
   /** Scales the channel; each new pixel is the mean of the area that it covers. */

@@ -25,7 +25,7 @@ public final class PictureMemory {
   private static final int DEEPEST_PIXEL_BYTES = 8;
 
   /** A drawing is copied several times as floats. */
-  private static final int DRAWING_PIXEL_BYTES = 20;
+  private static final int DRAWING_PIXEL_BYTES = 36;
 
   /** Decoders keep a few whole lines, whatever they skip. */
   private static final int LINES = 3;

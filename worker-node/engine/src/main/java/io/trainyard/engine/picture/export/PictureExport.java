@@ -3,6 +3,7 @@ package io.trainyard.engine.picture.export;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -22,9 +23,6 @@ public record PictureExport(
     PicturePreparation preparation, ItemShape shape, Optional<Embedding> embedding)
     implements KindExport, OnnxInputs {
   private static final float BYTE_SCALE = 1f / 255f;
-
-  /** MNIST's digits fill 20 of 28 pixels. */
-  private static final float INK_BOX_SHARE = 20f / 28;
 
   @Override
   public Templates readme() {
@@ -80,8 +78,9 @@ public record PictureExport(
         .with("channels", shape.pictureChannels())
         .with("grey", shape.pictureChannels() == 1)
         .with("drawing", preparation.fit() == Fit.DRAWING)
-        .with("ink", Math.max(1, Math.round(Math.min(rows, columns) * INK_BOX_SHARE)))
-        .withOptional("white", preparation.white());
+        .with("measured", preparation.style() != null)
+        .withOptional("white", preparation.white())
+        .over(StyleValues.of(KnownStyles.orAssumed(preparation), shape));
   }
 
   private String folder() {

@@ -7,6 +7,7 @@ import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.ink.StyleMeasurement;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
@@ -38,9 +39,19 @@ public record UploadParser(FreeDiskCheck disk) {
         dataset.close();
         throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, upload.name());
       }
-      return dataset;
+      return withStyle(dataset);
     } catch (IOException e) {
       throw disk.unreadable(e);
+    }
+  }
+
+  /** Pictures that did not come as files all have the size of the items. */
+  private static ParsedDataset withStyle(ParsedDataset dataset) throws IOException {
+    try {
+      return StyleMeasurement.addTo(dataset, /* resized= */ false);
+    } catch (IOException | RuntimeException e) {
+      dataset.close();
+      throw e;
     }
   }
 

@@ -46,7 +46,7 @@ final class Answers {
             : null,
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),
-        item.notes(),
+        item.notes(judgement != null && judgement.unfamiliar()),
         tags);
   }
 }

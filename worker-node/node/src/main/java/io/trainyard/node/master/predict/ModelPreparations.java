@@ -1,10 +1,12 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.function.Function;
 
@@ -17,6 +19,9 @@ import java.util.function.Function;
 public record ModelPreparations(Function<String, DatasetManifest> manifests) {
 
   public Preparation of(ModelProvenance model) {
+    if (model.preparation() == null && model.datasetId().equals(KnownStyles.MNIST_ID)) {
+      return new PicturePreparation(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST);
+    }
     Preparation known =
         model.preparation() == null && model.itemShape().size() == 1
             ? DataKinds.preparationOf(manifest(model.datasetId()))

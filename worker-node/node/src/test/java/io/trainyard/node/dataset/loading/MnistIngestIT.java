@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
@@ -69,6 +70,7 @@ class MnistIngestIT {
       StoreAnswer second = datasets.storeMnist(MnistSourceChoice.AUTO);
 
       assertThat(first.status()).isEqualTo("stored");
+      assertThat(first.id()).isEqualTo(KnownStyles.MNIST_ID);
       assertThat(second.status()).isEqualTo("present");
       DatasetView view = datasets.find("mnist");
       assertThat(view.trainingItems() + view.validationItems()).isEqualTo(60_000);

@@ -1,0 +1,152 @@
+package io.trainyard.data.picture.ink;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.picture.PictureStyle;
+import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ObjDoubleConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Measures the style of a dataset. Typical values come from training pictures. The ranges cover all
+ * pictures, so that each of them is recognised, and left as it is, when it is sent for a
+ * prediction.
+ */
+public final class StyleMeasurement {
+  private static final int MAX_TYPICAL_PICTURES = 10_000;
+
+  /** Ink that is wider for its size is an object, and no line. */
+  private static final double MAX_LINE_WIDTH = 0.2;
+
+  /** Smaller items have no room for paper around their ink. */
+  private static final int MIN_SIDE = 8;
+
+  private final PlainPaper paper;
+  private final Map<Property, Observations> observed = new EnumMap<>(Property.class);
+
+  private enum Property {
+    PAPER,
+    ROUGHNESS,
+    CONTRAST,
+    SIZE,
+    MASS_X,
+    MASS_Y,
+    BOX_X,
+    BOX_Y,
+    STROKE,
+    STROKE_BY_SIZE
+  }
+
+  private StyleMeasurement(PlainPaper paper) {
+    this.paper = paper;
+  }
+
+  /**
+   * Adds the style to a dataset of pictures on plain paper, unless it has one. Blocking.
+   *
+   * @param resized whether some of its pictures did not have the size of the items
+   */
+  public static ParsedDataset addTo(ParsedDataset dataset, boolean resized) throws IOException {
+    IndexedItems training = dataset.training();
+    ItemShape shape = training.itemShape();
+    Preparation stored = dataset.preparation();
+    if ((stored != null && !(stored instanceof PicturePreparation)) || !arePictures(training)) {
+      return dataset;
+    }
+    PicturePreparation known =
+        PicturePreparationFinder.of(stored, shape.dimensions(), dataset.balance().names());
+    Optional<PlainPaper> paper = known.style() == null ? PlainPaper.of(training) : Optional.empty();
+    if (paper.isEmpty()) {
+      return dataset;
+    }
+    StyleMeasurement measurement = new StyleMeasurement(paper.get());
+    measurement.observe(training, MAX_TYPICAL_PICTURES, known.tagLabel() == null);
+    for (IndexedItems held : heldOut(dataset)) {
+      measurement.observe(held, 0, false);
+    }
+    return dataset.with(known.with(measurement.style(resized)));
+  }
+
+  private static boolean arePictures(IndexedItems items) {
+    ItemShape shape = items.itemShape();
+    return items.items() > 0
+        && items.format() == NumberFormat.BYTE
+        && shape.pictureChannels() > 0
+        && Math.min(shape.length(0), shape.length(1)) >= MIN_SIDE;
+  }
+
+  private static List<IndexedItems> heldOut(ParsedDataset dataset) {
+    return Stream.concat(dataset.validation().stream(), dataset.test().stream())
+        .filter(items -> items.items() > 0)
+        .toList();
+  }
+
+  private void observe(IndexedItems items, int typicalPictures, boolean classes)
+      throws IOException {
+    InterleavedOrder order = new InterleavedOrder(items.items());
+    for (long i = 0; i < items.items(); i++) {
+      long index = order.indexAt(i);
+      ItemLook look = ItemLook.of(PlainPaper.read(items, index), items.itemShape());
+      if (i < typicalPictures) {
+        int label = classes ? items.label(index) : 0;
+        observe(look, (property, value) -> of(property).add(value, label));
+      } else {
+        observe(look, (property, value) -> of(property).add(value));
+      }
+    }
+  }
+
+  private void observe(ItemLook look, ObjDoubleConsumer<Property> values) {
+    values.accept(Property.PAPER, look.paper());
+    values.accept(Property.ROUGHNESS, look.roughness());
+    values.accept(Property.CONTRAST, look.contrast(paper.light()));
+    look.figure(paper.light())
+        .ifPresent(
+            figure -> {
+              values.accept(Property.SIZE, figure.size());
+              values.accept(Property.MASS_X, figure.massX());
+              values.accept(Property.MASS_Y, figure.massY());
+              values.accept(Property.BOX_X, figure.boxX());
+              values.accept(Property.BOX_Y, figure.boxY());
+              values.accept(Property.STROKE, figure.stroke());
+              values.accept(Property.STROKE_BY_SIZE, figure.stroke() / figure.size());
+            });
+  }
+
+  private PictureStyle style(boolean resized) {
+    boolean lines = median(Property.STROKE_BY_SIZE).typical() <= MAX_LINE_WIDTH;
+    Measure stroke = lines ? of(Property.STROKE).measure(0.25) : null;
+    boolean byMass =
+        of(Property.MASS_X).spread() + of(Property.MASS_Y).spread()
+            < of(Property.BOX_X).spread() + of(Property.BOX_Y).spread();
+    return new PictureStyle(
+        new PictureStyle.Paper(
+            paper.colour(), median(Property.PAPER), median(Property.ROUGHNESS).max()),
+        new PictureStyle.Ink(paper.light(), median(Property.CONTRAST), stroke, paper.framed()),
+        new PictureStyle.Place(
+            median(Property.SIZE),
+            median(byMass ? Property.MASS_X : Property.BOX_X),
+            median(byMass ? Property.MASS_Y : Property.BOX_Y),
+            byMass),
+        resized);
+  }
+
+  private Measure median(Property property) {
+    return of(property).measure(0.5);
+  }
+
+  private Observations of(Property property) {
+    return observed.computeIfAbsent(property, unused -> new Observations());
+  }
+}
