@@ -408,7 +408,8 @@ services:
       - --kafka.server=kafka-3:19092
       - --kafka.version=3.6.0
     healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9308/"]
+      # Docker can give its proxy to every container, and the wget of BusyBox ignores no_proxy. So all checks have -Y off.
+      test: ["CMD", "wget", "-Y", "off", "-q", "-O", "/dev/null", "http://127.0.0.1:9308/"]
       interval: 10s
       timeout: 3s
       retries: 5
@@ -446,10 +447,14 @@ services:
       - --whitelisted_container_labels=com.docker.compose.service
     volumes:
       - /:/rootfs:ro
-      - /var/run:/var/run:ro
+      # Docker Desktop passes its socket on only under this name, and cannot add it to a read-only /var/run.
+      - /var/run/docker.sock:/var/run/docker.sock:ro
+      # For images that containerd stores. Where its socket is missing, a mount of that would create a folder of its
+      # name, which Docker would take for a running containerd at its next start.
+      - /run/containerd:/run/containerd:ro
       - /sys:/sys:ro
     healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/healthz"]
+      test: ["CMD", "wget", "-Y", "off", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/healthz"]
       interval: 10s
       timeout: 3s
       start_period: 20s
@@ -469,7 +474,7 @@ services:
       - ../monitoring/prometheus:/etc/prometheus:ro
       - prometheus:/prometheus
     healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9090/-/ready"]
+      test: ["CMD", "wget", "-Y", "off", "-q", "-O", "/dev/null", "http://127.0.0.1:9090/-/ready"]
       interval: 5s
       timeout: 3s
       retries: 10
@@ -505,7 +510,7 @@ services:
       - grafana-secrets:/run/trainyard:ro
       - grafana:/var/lib/grafana
     healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:3000/api/health"]
+      test: ["CMD", "wget", "-Y", "off", "-q", "-O", "/dev/null", "http://127.0.0.1:3000/api/health"]
       interval: 5s
       timeout: 3s
       start_period: 60s
@@ -552,7 +557,7 @@ services:
       - service-secrets:/run/trainyard:ro
     healthcheck:
       # Succeeds with the answer that a password is needed.
-      test: ["CMD-SHELL", "wget -O /dev/null http://127.0.0.1:9090/ 2>&1 | grep -q ' 401 '"]
+      test: ["CMD-SHELL", "wget -Y off -O /dev/null http://127.0.0.1:9090/ 2>&1 | grep -q ' 401 '"]
       interval: 10s
       timeout: 3s
       retries: 5

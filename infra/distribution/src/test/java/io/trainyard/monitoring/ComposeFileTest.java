@@ -81,7 +81,26 @@ class ComposeFileTest {
     assertThat(services.at("/kafdrop/image").asText()).doesNotMatch(".*:(3|4\\.[01])\\..*");
     assertThat(services.at("/kafdrop/environment/CMD_ARGS").asText())
         .contains("--message.sendEnabled=false");
-    assertThat(services.at("/cadvisor/volumes").toString()).doesNotContain("/var/lib/docker");
+  }
+
+  @Test
+  void cadvisorMountsOnlyWhatEveryKindOfDockerCanMount() {
+    assertThat(InfraFiles.compose().at("/services/cadvisor/volumes"))
+        .extracting(JsonNode::asText)
+        .containsExactlyInAnyOrder(
+            "/:/rootfs:ro",
+            "/sys:/sys:ro",
+            "/var/run/docker.sock:/var/run/docker.sock:ro",
+            "/run/containerd:/run/containerd:ro");
+  }
+
+  @Test
+  void noHealthCheckGoesThroughAProxy() {
+    assertThat(InfraFiles.compose().path("services").findValues("test"))
+        .map(words -> words.toString().replace("\",\"", " "))
+        .filteredOn(command -> command.contains("wget"))
+        .isNotEmpty()
+        .allSatisfy(command -> assertThat(command).contains("wget -Y off "));
   }
 
   /** Prometheus waits 10 s. After that, it does not learn that the exporter's service is gone. */
