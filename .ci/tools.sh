@@ -39,9 +39,17 @@ check_workflows() {
   fi
 }
 
-# What the JavaScript programs beside ONNX exports import. Their install scripts would only fetch libraries for GPUs.
+# What the programs beside ONNX exports import, in the versions that they name.
+tested_versions=worker-node/engine/src/main/resources/io/trainyard/engine/onnx/tested
+
+install_export_python() {
+  local venv=$cache/onnx-python
+  [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
+  "$venv/bin/pip" install --quiet --no-compile -r $tested_versions/pip.txt
+}
+
+# Their install scripts would only fetch libraries for GPUs.
 install_node_packages() {
   command -v npm >/dev/null || { echo "The tests of ONNX exports need Node.js with npm." >&2; exit 1; }
-  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$cache/onnx-node" \
-    onnxruntime-node@1.23.2 sharp@0.34 crc-32@1 @huggingface/tokenizers@0
+  xargs npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$cache/onnx-node" <$tested_versions/npm.txt
 }

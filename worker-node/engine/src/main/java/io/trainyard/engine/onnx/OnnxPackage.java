@@ -50,7 +50,7 @@ public final class OnnxPackage {
     zip.add("model.onnx", graph::writeTo);
     zip.add("README.md", templates.fill("onnx-readme.md"));
     for (String program : List.of("classify.py", "classify.mjs", "Classify.java")) {
-      zip.add(program, templates.fill(program));
+      zip.add(program, templates.fill("tested/" + program));
     }
     addFilesOfPrograms(zip, inputs, tokenizer);
     zip.finish();

@@ -21,14 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what fills the page and the programs beside an ONNX file. */
 final class OnnxReadme {
-  /** The versions with which the Java programs are tested. */
-  private static final String ONNX_RUNTIME = "1.23.2";
-
-  private static final String TOKENIZERS = "ai.djl.huggingface:tokenizers:0.29.0";
-
-  /** The version that the tokenizers would bring has CVE-2025-0851. */
-  private static final String DJL_API = "ai.djl:api:0.31.1";
-
   private static final Map<String, String> TYPE_NAMES =
       Map.of("string", "text", "float", "float32", "double", "float64");
 
@@ -55,10 +47,7 @@ final class OnnxReadme {
   static Templates templates(ModelProvenance model, @Nullable Double threshold, OnnxInputs inputs) {
     Optional<Encoder> encoder = Encoder.inFrontOf(model.hyperparameters());
     Templates shared =
-        Templates.beside(OnnxReadme.class)
-            .with("onnxRuntime", ONNX_RUNTIME)
-            .with("tokenizers", TOKENIZERS)
-            .with("djlApi", DJL_API)
+        TestedVersions.addTo(Templates.beside(OnnxReadme.class))
             .with("tokens", encoder.filter(used -> used.input() == Encoder.Input.TEXTS).isPresent())
             .withOptional("encoder", encoder.map(OnnxReadme::credit).orElse(null))
             .with("oldestRuntime", "1.16")

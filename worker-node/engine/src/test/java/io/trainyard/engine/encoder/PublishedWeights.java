@@ -35,6 +35,13 @@ public final class PublishedWeights implements WeightsSource {
     return (Files.isExecutable(python) ? python : missing(reason)).toString();
   }
 
+  /** The Python with the packages that the programs of exports name. */
+  public static String exportPython() {
+    Path python = CACHE.resolve("onnx-python/bin/python");
+    String reason = "needs " + python + ", which .ci/run installs";
+    return (Files.isExecutable(python) ? python : missing(reason)).toString();
+  }
+
   /** The packages for Node.js that the programs of exports name. */
   public static Path nodeModules() {
     Path modules = CACHE.resolve("onnx-node/node_modules");

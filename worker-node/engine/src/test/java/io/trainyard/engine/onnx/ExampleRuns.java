@@ -78,15 +78,24 @@ final class ExampleRuns {
     Path modules =
         Files.createSymbolicLink(folder.resolve("node_modules"), PublishedWeights.nodeModules());
     List<String> printed = new ArrayList<>();
-    for (List<String> program :
-        List.of(
-            List.of(PublishedWeights.python(), "classify.py"), List.of("node", "classify.mjs"))) {
+    for (List<String> program : programsIn(folder)) {
       List<String> command = new ArrayList<>(program);
       command.addAll(arguments);
       printed.add(new String(run(folder, command), StandardCharsets.UTF_8).strip());
     }
     Files.delete(modules);
     return printed;
+  }
+
+  private static List<List<String>> programsIn(Path folder) {
+    List<List<String>> programs = new ArrayList<>();
+    programs.add(List.of(PublishedWeights.exportPython(), "classify.py"));
+    programs.add(List.of("node", "classify.mjs"));
+    if (Files.exists(folder.resolve("tokenizer.json"))) {
+      // This Python has tokenizers from before 1.0, whose methods differ.
+      programs.add(List.of(PublishedWeights.python(), "classify.py"));
+    }
+    return programs;
   }
 
   static byte[] run(Path folder, List<String> command) throws Exception {
@@ -109,7 +118,7 @@ final class ExampleRuns {
     return Files.readAllBytes(out);
   }
 
-  private static String classPath(Pattern libraries) {
+  static String classPath(Pattern libraries) {
     String all =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     return Arrays.stream(all.split(File.pathSeparator, -1))

@@ -167,6 +167,7 @@ class ExportProgramsIT {
   private void assertAnswers(
       TrainedModel model, float[] expected, double tolerance, List<String> arguments)
       throws Exception {
+    TestedVersionsTest.assertEveryImportHasAVersion(folder);
     for (String printed : ExampleRuns.pythonAndNode(folder, arguments)) {
       ExampleRuns.assertAnswer(printed, expected, model, tolerance);
     }

@@ -1,0 +1,64 @@
+package io.trainyard.engine.onnx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.samskivert.mustache.Mustache;
+import io.trainyard.engine.export.Templates;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The versions of the libraries with which the exported programs are tested. CI installs those for
+ * Python and JavaScript from the same resources that this class reads.
+ */
+final class TestedVersions {
+  static final String ONNX_RUNTIME = "1.23.2";
+  static final String TOKENIZERS = "ai.djl.huggingface:tokenizers:0.29.0";
+
+  /** The version that the tokenizers would bring has CVE-2025-0851. */
+  static final String DJL_API = "ai.djl:api:0.31.1";
+
+  /** Each as {@code name==version}. */
+  static final List<String> PIP = lines("tested/pip.txt");
+
+  /** Each as {@code name@version}. */
+  static final List<String> NPM = lines("tested/npm.txt");
+
+  private TestedVersions() {}
+
+  /** Adds the libraries for Java, and a section that gives each package within it its version. */
+  static Templates addTo(Templates templates) {
+    Mustache.Lambda pinned =
+        (names, out) ->
+            out.write(
+                Stream.of(names.execute().split(" ", -1))
+                    .map(TestedVersions::pinned)
+                    .collect(Collectors.joining(" ")));
+    return templates
+        .with("onnxRuntime", ONNX_RUNTIME)
+        .with("tokenizers", TOKENIZERS)
+        .with("djlApi", DJL_API)
+        .with("pinned", pinned);
+  }
+
+  private static String pinned(String name) {
+    return Stream.concat(PIP.stream(), NPM.stream())
+        .filter(line -> line.startsWith(name + "==") || line.startsWith(name + "@"))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("no tested version of " + name));
+  }
+
+  private static List<String> lines(String resource) {
+    try (InputStream in = TestedVersions.class.getResourceAsStream(resource)) {
+      byte[] text = Objects.requireNonNull(in, resource).readAllBytes();
+      return new String(text, UTF_8).lines().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
