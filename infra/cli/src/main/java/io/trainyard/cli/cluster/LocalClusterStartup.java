@@ -15,7 +15,7 @@ public record LocalClusterStartup(Console console) {
   /**
    * Returns once it is ready, at once if it already was.
    *
-   * @throws LocalClusterException if it could not be started; the last lines of the log are printed
+   * @throws LocalClusterException if it could not be started; the log of this start is printed
    *     first
    */
   public LocalClusterStatus awaitReady(SupervisorOptions wanted)

@@ -8,7 +8,7 @@ import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
 import io.trainyard.localcluster.mode.StartPlan;
-import io.trainyard.localcluster.process.ServiceLogFile;
+import io.trainyard.localcluster.process.StartLog;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +33,7 @@ public final class LocalStart {
   private final Map<String, String> environment;
   private final Listener listener;
   private final SupervisorClient supervisor;
+  private StartLog log;
 
   /** Called on the caller's thread. */
   public interface Listener {
@@ -63,6 +64,7 @@ public final class LocalStart {
     this.environment = environment;
     this.listener = listener;
     this.supervisor = new SupervisorClient(wanted.home());
+    this.log = StartLog.fromNowOn(wanted.home().supervisorLog());
   }
 
   /**
@@ -135,6 +137,7 @@ public final class LocalStart {
       new LocalClusterShutdown(supervisor).shutDown();
     }
     listener.launching(wanted.plan());
+    log = StartLog.fromNowOn(log.path());
     new SupervisorLauncher(wanted).start(defaults);
   }
 
@@ -176,7 +179,6 @@ public final class LocalStart {
     if (next.isPresent()) {
       return next.get();
     }
-    ServiceLogFile log = new ServiceLogFile(wanted.home().supervisorLog());
     throw new StartFailedException(
         "The supervisor ended before the local cluster was ready; see " + log.path() + ".",
         log.excerpt(EXCERPT_LINES));

@@ -14,7 +14,6 @@ import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.process.ProcessMemory;
-import io.trainyard.localcluster.process.ServiceLogFile;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;
@@ -188,7 +187,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
 
   private void failWithLog(StartFailure failed) {
     try {
-      fail(failed.message(), new ServiceLogFile(failed.log()).excerpt(EXCERPT_LINES));
+      fail(failed.message(), failed.log().excerpt(EXCERPT_LINES));
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the log of the failed service cannot be read");
       fail(failed.message(), List.of());

@@ -3,6 +3,7 @@ package io.trainyard.localcluster.supervise;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.ServiceProcess;
+import io.trainyard.localcluster.process.StartLog;
 import io.trainyard.localcluster.supervise.ServiceState.Down;
 import io.trainyard.localcluster.supervise.ServiceState.Restarting;
 import io.trainyard.localcluster.supervise.ServiceState.Silent;
@@ -34,6 +35,7 @@ final class SupervisedService {
   private final ReadinessPoller poller;
   private final Clock clock;
   private final ChildProcessListener processListener;
+  private StartLog startLog;
   private ServiceState state = new Waiting();
   private RestartBackoff backoff = RestartBackoff.none();
   private int failedChecks;
@@ -58,6 +60,7 @@ final class SupervisedService {
     this.poller = poller;
     this.clock = clock;
     this.processListener = processListener;
+    this.startLog = StartLog.fromNowOn(launchSpec.log());
   }
 
   Service service() {
@@ -66,6 +69,11 @@ final class SupervisedService {
 
   LaunchSpec launchSpec() {
     return launchSpec;
+  }
+
+  /** What its newest process has logged. */
+  StartLog startLog() {
+    return startLog;
   }
 
   ServiceState state() {
@@ -162,6 +170,7 @@ final class SupervisedService {
     hung = false;
     frozen = false;
     hangDetector = new HangDetector(clock.instant());
+    startLog = StartLog.fromNowOn(launchSpec.log());
     try {
       ServiceProcess process = starter.start(launchSpec);
       state = new Starting(process, clock.instant());

@@ -3,7 +3,6 @@ package io.trainyard.localcluster.supervise;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.process.ServiceLogFile;
 import io.trainyard.localcluster.process.ServiceProcess;
 import io.trainyard.localcluster.supervise.ServiceState.Down;
 import io.trainyard.localcluster.supervise.ServiceState.Restarting;
@@ -177,19 +176,18 @@ final class Supervisor {
   }
 
   private Optional<StartFailure> failureOf(SupervisedService service) {
-    ServiceLogFile log = new ServiceLogFile(service.launchSpec().log());
     String name = service.service().name();
     if (!service.wasEverUp()
         && service.consecutiveExits() >= EXITS_UNTIL_FAILED
         && service.state() instanceof Restarting restarting) {
-      return Optional.of(new StartFailure(name, restarting.why(), log.path()));
+      return Optional.of(new StartFailure(name, restarting.why(), service.startLog()));
     }
     Duration limit = startTimeout.now();
     if (!service.wasEverUp()
         && service.state() instanceof Starting starting
         && !clock.instant().isBefore(starting.since().plus(limit))) {
       String why = "did not answer within " + limit.toSeconds() + " seconds";
-      return Optional.of(new StartFailure(name, why, log.path()));
+      return Optional.of(new StartFailure(name, why, service.startLog()));
     }
     return Optional.empty();
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,24 +39,6 @@ class ServiceLogFileTest {
     new ServiceLogFile(path).truncateIfTooLarge();
 
     assertThat(path).hasContent("line");
-  }
-
-  @Test
-  void excerptStartsAtAnError() throws Exception {
-    Path path = folder.resolve("kafka-1.log");
-    Files.write(path, List.of("fine", "ERROR disk", "at a", "at b", "at c", "bye"));
-
-    assertThat(new ServiceLogFile(path).excerpt(3)).containsExactly("ERROR disk", "at a", "at b");
-    assertThat(new ServiceLogFile(path).excerpt(10)).hasSize(6);
-  }
-
-  @Test
-  void excerptIsTheLastLinesWithoutAnError() throws Exception {
-    Path path = folder.resolve("kafka-1.log");
-    Files.write(path, List.of("a", "b", "c"));
-
-    assertThat(new ServiceLogFile(path).excerpt(2)).containsExactly("b", "c");
-    assertThat(new ServiceLogFile(folder.resolve("none")).excerpt(2)).isEmpty();
   }
 
   private Path sized(String name, long bytes) throws Exception {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor of fake processes, with a clock that the test moves. */
 abstract class SupervisorFixture {
@@ -34,6 +35,8 @@ abstract class SupervisorFixture {
   boolean startable = true;
   double loadPerProcessor = 0.5;
   private long nextPid = 100;
+
+  @TempDir Path logs;
 
   @SuppressWarnings("NullAway.Init")
   Supervisor supervisor;
@@ -83,7 +86,7 @@ abstract class SupervisorFixture {
             Map.of(),
             Set.of(),
             Path.of(""),
-            Path.of("x.log"),
+            logs.resolve(service.name() + ".log"),
             SHUTDOWN_TIMEOUT);
     ReadinessPoller poller =
         new ReadinessPoller(() -> readyServices.contains(service.name()), Runnable::run, clock);

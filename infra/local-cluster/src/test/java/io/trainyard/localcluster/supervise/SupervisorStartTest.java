@@ -3,6 +3,10 @@ package io.trainyard.localcluster.supervise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.localcluster.supervise.ServiceStatus.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -48,6 +52,21 @@ class SupervisorStartTest extends SupervisorFixture {
         .hasValueSatisfying(
             f -> assertThat(f.message()).contains("cassandra-1 ended with exit code 3"));
     assertThat(supervisor.allEnded()).isTrue();
+  }
+
+  @Test
+  void aFailedStartShowsOnlyWhatItsLastProcessHasLogged() throws IOException {
+    Path log = Files.writeString(logs.resolve("cassandra-1.log"), "ERROR of yesterday\n");
+    supervisor.start();
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      Files.writeString(log, "cause " + attempt + "\n", StandardOpenOption.APPEND);
+      child("cassandra-1").die(2);
+      supervisor.tick();
+      clock.move(Duration.ofSeconds(1));
+      supervisor.tick();
+    }
+
+    assertThat(supervisor.failure().orElseThrow().log().excerpt(12)).containsExactly("cause 2");
   }
 
   @Test

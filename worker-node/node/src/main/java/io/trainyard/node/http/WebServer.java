@@ -21,7 +21,6 @@ import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ public final class WebServer implements AutoCloseable {
   /** Enough for the pictures of a request for predictions. */
   private static final int MAX_FORM_FIELDS = 1024;
 
-  private static final long CLOSE_SECONDS = 5;
+  static final long CLOSE_SECONDS = 5;
 
   private final Vertx vertx;
   private final HttpServer server;
@@ -107,18 +106,26 @@ public final class WebServer implements AutoCloseable {
 
   private void listen(NodeConfig config) {
     try {
-      await(server.listen());
-    } catch (IOException e) {
+      awaitListening(server.listen(), host + ":" + config.http().port());
+    } catch (WebServerStartException e) {
       close();
+      throw e;
+    }
+  }
+
+  /**
+   * Has no time limit: a port in use fails at once, whereas a busy computer can delay the event
+   * loop for any time. Whoever starts the node limits the start as a whole.
+   */
+  static void awaitListening(Future<?> listening, String address) {
+    try {
+      listening.toCompletionStage().toCompletableFuture().join();
+    } catch (CompletionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       throw new WebServerStartException(
-          "Cannot listen on "
-              + config.http().host()
-              + ":"
-              + config.http().port()
-              + " ("
-              + e.getMessage()
-              + "); set trainyard.http.port to a free port.",
-          e);
+          "Cannot listen on %s (%s); set trainyard.http.port to a free port."
+              .formatted(address, cause.getMessage()),
+          cause);
     }
   }
 
@@ -178,23 +185,13 @@ public final class WebServer implements AutoCloseable {
 
   private static void awaitQuietly(Future<?> closing, String what) {
     try {
-      await(closing);
-    } catch (IOException e) {
-      LOG.atWarn().addKeyValue("part", what).setCause(e).log("Web server did not close cleanly");
-    }
-  }
-
-  private static void await(Future<?> future) throws IOException {
-    try {
-      future
+      closing
           .toCompletionStage()
           .toCompletableFuture()
           .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
           .join();
     } catch (CompletionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      String why = cause instanceof TimeoutException ? "it took too long" : cause.getMessage();
-      throw new IOException(why, cause);
+      LOG.atWarn().addKeyValue("part", what).setCause(e).log("Web server did not close cleanly");
     }
   }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.node.config.Role;
+import io.vertx.core.Promise;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +26,22 @@ class WebServerStartTest {
           .hasMessageContaining("trainyard.http.port")
           .hasMessageNotContaining("\n");
     }
+  }
+
+  @Test
+  void aBusyComputerMayNeedLongerForListeningThanForClosing() {
+    Promise<Void> listening = Promise.promise();
+    CompletableFuture<Void> start =
+        CompletableFuture.runAsync(
+            () -> WebServer.awaitListening(listening.future(), "127.0.0.1:5000"));
+
+    await()
+        .during(Duration.ofSeconds(WebServer.CLOSE_SECONDS + 1))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !start.isDone());
+    listening.complete();
+
+    assertThat(start).succeedsWithin(Duration.ofMinutes(1));
   }
 
   @Test
