@@ -19,6 +19,14 @@ _TIMEOUT = httpx.Timeout(1800, connect=5)
 _POLL_TIMEOUT = httpx.Timeout(30, connect=5)
 _PASSING = {"BUSY", "NOT_READY", "OUTCOME_UNKNOWN", "MASTER_UNAVAILABLE"}
 _PASSING |= {"KAFKA_UNAVAILABLE", "CASSANDRA_UNAVAILABLE", "REDIS_UNAVAILABLE"}
+_NO_ANSWER = "it gets no answer from the master. Check that Trainyard runs behind it"
+_PROXY_REASONS = {
+    413: "it refuses the size of the request. Raise its limit (client_max_body_size in nginx)",
+    502: _NO_ANSWER,
+    503: _NO_ANSWER,
+    504: "it has stopped waiting for the master, which may still carry out the request."
+    " Raise its time limit (proxy_read_timeout in nginx)",
+}
 
 
 def path(*parts: str) -> str:
@@ -107,4 +115,9 @@ def _refusal(answer: httpx.Response) -> TrainyardError:
         problem = answer.json()
         return TrainyardError(problem["code"], problem["detail"], problem.get("field"))
     code = "MASTER_UNAVAILABLE" if answer.is_server_error else "INVALID_REQUEST"
-    return TrainyardError(code, f"{answer.url} answers {answer.status_code}, and is no master.")
+    status = answer.status_code
+    if status in _PROXY_REASONS:
+        proxy = answer.url.join("/")
+        sentence = f"The proxy at {proxy} answers {status}: {_PROXY_REASONS[status]}."
+        return TrainyardError("BODY_TOO_LARGE" if status == 413 else code, sentence)
+    return TrainyardError(code, f"{answer.url} answers {status}, and is no master.")

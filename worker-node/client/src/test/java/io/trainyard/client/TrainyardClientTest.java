@@ -123,7 +123,7 @@ class TrainyardClientTest {
     node.on("/", exchange -> StubNode.answer(exchange, 403, "text/html", "no".getBytes(UTF_8)));
 
     assertThatThrownBy(() -> node.client().runs().find("x"))
-        .hasMessageContaining("is another program listening there?");
+        .hasMessageContaining("is another program listening there, or does a proxy refuse");
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class Calls {
   /** Like {@link #json}, but also accepts the usual body with status 503, which means DOWN. */
   public <T> T jsonEvenIfDown(Call call, Class<T> type) {
     HttpResponse<byte[]> answer = exchange(call, BodyHandlers.ofByteArray());
-    if (answer.statusCode() == 503 && !Refusal.isProblem(answer)) {
+    if (answer.statusCode() == 503 && Refusal.hasType(answer, "application/json")) {
       return read(call, answer, type);
     }
     return read(call, accepted(call, answer), type);

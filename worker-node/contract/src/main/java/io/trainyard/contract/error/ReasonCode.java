@@ -1,9 +1,6 @@
 package io.trainyard.contract.error;
 
-/**
- * Why something is in its state, why it is impossible, why a request is refused, or why files are
- * no dataset; with the values of {@link CodedReason} in brackets.
- */
+/** The reasons for states and refusals, with the values of {@link CodedReason} in brackets. */
 public enum ReasonCode {
   /** No worker is up. */
   NO_WORKER,
@@ -216,6 +213,8 @@ public enum ReasonCode {
   INVALID_LABEL,
   /** No master answers (addresses). */
   NO_MASTER,
+  /** A proxy answers instead of the master (address, status: 413 or 502 to 504). */
+  PROXY_ANSWER,
   /** No run has the id of the request. */
   UNKNOWN_RUN,
   RUN_ENDED,
