@@ -240,10 +240,18 @@ class MasterRoutesTest extends MasterRoutesFixture {
           .startsWith("default-src 'none'");
     }
     String page = node.get("/docs").body() + node.get("/docs/trainyard-docs.js").body();
-    assertThat(page).doesNotContain("http:", "https:", "//").contains("/openapi.yaml");
+    assertThat(page).doesNotContain("http:", "https:", "//").contains("openapi.yaml");
     assertThat(node.get("/docs/../../etc/passwd").statusCode()).isEqualTo(404);
     assertThat(node.get("/docs/missing.js").statusCode()).isEqualTo(404);
-    assertThat(node.get("/").headers().firstValue("Location")).contains("/docs");
     assertThat(Golden.answer(Route.HEALTH)).isPresent();
+  }
+
+  @Test
+  void theDocumentationStaysBelowThePathOfAProxy() throws Exception {
+    assertThat(node.get("/docs").body()).contains("src=\"docs/").doesNotContain("\"/");
+    assertThat(node.get("/docs/trainyard-docs.js").body()).doesNotContain("\"/");
+    assertThat(node.get("/openapi.yaml").body()).contains("- url: \".\"");
+    assertThat(node.get("/").headers().firstValue("Location")).contains("docs");
+    assertThat(node.get("/docs/").headers().firstValue("Location")).contains("../docs");
   }
 }

@@ -61,6 +61,14 @@ class SingleItemPredictRoutesTest {
   }
 
   @Test
+  void aPictureNeedsNoTypeOfItsOwn() throws Exception {
+    post("image/png", new byte[5], "");
+    post("application/octet-stream", new byte[5], "");
+
+    assertThat(node.receivedRequests()).hasSize(2).containsOnly(node.receivedRequests().get(0));
+  }
+
+  @Test
   void aSoundFileMayBeLargerThanJson() throws Exception {
     node.send(
         node.request("/api/v1/models/production/clip")

@@ -11,6 +11,7 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.ServedRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,13 @@ public final class OpenApiDocument {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{([^}]*)}");
   private static final String JSON = "application/json";
+  private static final String BYTES = "application/octet-stream";
   private static final String SECURITY = "token";
+  private static final RouteDoc.Parameter PRETTY =
+      new RouteDoc.Parameter(
+          QueryParameterCheck.PRETTY,
+          "With any value, the JSON of the answer is indented.",
+          NODES.objectNode().put("type", "string"));
 
   private final ServedRoutes servedRoutes;
   private final String version;
@@ -105,6 +112,10 @@ public final class OpenApiDocument {
     }
     addOptional(parameters, doc.query(), "query");
     addOptional(parameters, doc.request().headers(), "header");
+    // For a choice of bodies, openapi-python-client forgets an import unless a parameter needs it.
+    if (RouteBodies.request(route).isPresent() && !doc.request().files().isEmpty()) {
+      addOptional(parameters, List.of(PRETTY), "query");
+    }
     return parameters;
   }
 
@@ -143,7 +154,12 @@ public final class OpenApiDocument {
     }
     ObjectNode media = response.putObject("content").putObject(fileType == null ? JSON : fileType);
     if (fileType != null) {
-      media.putObject("schema").put("type", "string");
+      ObjectNode schema = media.putObject("schema").put("type", "string");
+      if (!fileType.startsWith("text/")) {
+        schema.put("format", "binary");
+        // Some generators of clients drop an answer unless it also has the general type.
+        response.withObjectProperty("content").withObjectProperty(BYTES).set("schema", schema);
+      }
     } else {
       media.set("schema", schemas.ref(type.orElseThrow()));
     }

@@ -64,7 +64,9 @@ public final class RouteDocs {
           entry("invertChoices", choices(PictureUse.Invert.values())),
           entry("fitChoices", choices(PictureUse.Fit.values())),
           entry("columnUses", inBackticks(ColumnUse.values())),
-          entry("pictureTypes", new TreeSet<>(SingleItemPredictRoutes.PICTURE_TYPES)),
+          entry(
+              "pictureTypes",
+              String.join(", ", new TreeSet<>(SingleItemPredictRoutes.PICTURE_TYPES))),
           entry("predictionListHeader", PredictionList.HEADER),
           entry("minSampledPoints", Runs.MIN_SAMPLED_POINTS),
           entry("maxSampledPoints", Runs.MAX_SAMPLED_POINTS),

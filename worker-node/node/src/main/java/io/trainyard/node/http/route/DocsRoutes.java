@@ -53,10 +53,8 @@ public final class DocsRoutes {
   }
 
   public void addTo(RouteHandlers handlers, Router router) {
-    handlers
-        .onEventLoop(Route.DOCS, routing -> send(routing, "/docs"))
-        .onEventLoop(Route.OPENAPI, this::openApi);
-    router.get("/").method(HttpMethod.HEAD).handler(routing -> routing.redirect("/docs"));
+    handlers.onEventLoop(Route.DOCS, this::page).onEventLoop(Route.OPENAPI, this::openApi);
+    router.get("/").method(HttpMethod.HEAD).handler(routing -> routing.redirect("docs"));
     assets.keySet().stream()
         .filter(path -> !path.equals(Route.DOCS.path()))
         .forEach(
@@ -69,6 +67,15 @@ public final class DocsRoutes {
                           HttpMetrics.setRoute(routing, Route.DOCS);
                           send(routing, path);
                         }));
+  }
+
+  /** Its links are relative, for proxies that add a path, so they would miss after a slash. */
+  private void page(RoutingContext routing) {
+    if (routing.normalizedPath().endsWith("/")) {
+      routing.redirect("../docs");
+    } else {
+      send(routing, "/docs");
+    }
   }
 
   private void openApi(RoutingContext routing) {

@@ -19,8 +19,10 @@ import java.util.Set;
 
 /** The routes that classify one item, and show what a model needs and how it answers. */
 public record SingleItemPredictRoutes(Predictor predictor) {
+  /** The bytes decide how a file is read. Generated clients can send only the first type. */
   public static final Set<String> PICTURE_TYPES =
       Set.of(
+          "application/octet-stream",
           "image/png",
           "image/jpeg",
           "image/webp",

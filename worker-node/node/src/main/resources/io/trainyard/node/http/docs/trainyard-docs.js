@@ -1,6 +1,6 @@
 window.addEventListener("load", () => {
   SwaggerUIBundle({
-    url: "/openapi.yaml",
+    url: new URL("openapi.yaml", location.href).href,
     dom_id: "#docs",
     deepLinking: true,
     validatorUrl: null,

@@ -11,8 +11,8 @@ info:
     Errors are RFC 9457 problems with a stable `code`. Add `?pretty` to any route that answers with
     JSON to get indented JSON. HEAD works on each route with GET.
 servers:
-  # Relative, so that it is right at any port and behind any proxy.
-  - url: "/"
+  # Relative, so that it is right at any port, and below any path of a proxy.
+  - url: "."
     description: This node
 paths: {}
 components:

@@ -9,7 +9,8 @@ request:
   # In the same form as `query`.
   headers: []
   bodyRequired: true
-  # Bodies other than JSON, as OpenAPI's `content`.
+  # Bodies other than JSON, as OpenAPI's `content`. Generators of clients know a file only by
+  # `type: string` with `format: binary`, as application/octet-stream or as a part of a form.
   files: {}
 response:
   status: 200

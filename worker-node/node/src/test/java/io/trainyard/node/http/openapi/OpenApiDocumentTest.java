@@ -1,6 +1,7 @@
 package io.trainyard.node.http.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +10,7 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.ServedRoutes;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class OpenApiDocumentTest {
+  private static final String BYTES = "application/octet-stream";
   private static final Set<String> METHODS = Set.of("get", "post", "put", "delete", "patch");
 
   /** Written and parsed once for the tests of all routes, which must not change them. */
@@ -137,6 +140,63 @@ class OpenApiDocumentTest {
         .isEqualTo(Json.text(Json.tree(Golden.answer(route).orElseThrow())));
     assertThat(SchemaValidator.violations(document, media.get("schema"), media.get("example"), "$"))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Route.class)
+  void aGeneratedClientCanSendEveryBody(Route route) {
+    RouteDocs.of(route)
+        .request()
+        .files()
+        .forEach(
+            (type, body) -> {
+              assertThat(type).isIn(BYTES, "multipart/form-data");
+              if (type.equals(BYTES)) {
+                assertThat(isFile(body.path("schema"))).isTrue();
+              }
+              body.at("/schema/properties")
+                  .properties()
+                  .forEach(part -> assertTextOrFile(part.getKey(), part.getValue()));
+            });
+  }
+
+  /** The node takes the fields of a form as texts, and needs all other parts as files. */
+  private static void assertTextOrFile(String name, JsonNode schema) {
+    JsonNode part = schema.has("items") ? schema.get("items") : schema;
+    assertThat(part.path("type").asText()).as(name).isEqualTo("string");
+    if (!name.equals("name") && !isFile(part)) {
+      assertThatCode(() -> UploadOptions.checkField(name)).doesNotThrowAnyException();
+    }
+  }
+
+  @Test
+  void aGeneratedClientCanReadEveryAnswer() throws Exception {
+    for (Operation operation : operations(document(Role.MASTER))) {
+      assertThat(operation.node().get("responses").findValues("content"))
+          .as(operation.path())
+          .allMatch(
+              content ->
+                  isFile(content.path(BYTES).path("schema"))
+                      || content.fieldNames().next().matches("text/.*|.*[/+]json"));
+    }
+  }
+
+  /** Otherwise the module that openapi-python-client generates for it cannot be imported. */
+  @Test
+  void anOperationWithAChoiceOfBodiesHasAnOptionalParameter() throws Exception {
+    assertThat(operations(document(Role.MASTER)))
+        .filteredOn(operation -> operation.node().at("/requestBody/content").size() > 1)
+        .isNotEmpty()
+        .allSatisfy(
+            operation ->
+                assertThat(operation.node().path("parameters"))
+                    .as(operation.path())
+                    .anyMatch(parameter -> !parameter.has("required")));
+  }
+
+  private static boolean isFile(JsonNode schema) {
+    return schema.path("type").asText().equals("string")
+        && schema.path("format").asText().equals("binary");
   }
 
   @Test

@@ -158,12 +158,14 @@ routes:
             type: object
             properties:
               changes:
+                type: string
+                format: binary
                 contentMediaType: application/json
                 description: The JSON, as a file or as a field of up to 4,096 bytes.
               file:
                 type: array
                 description: Up to 1,000 files with new items, each as a part with this name.
-                items: {contentMediaType: application/octet-stream}
+                items: {type: string, format: binary}
     response:
       status: 201
     errors:

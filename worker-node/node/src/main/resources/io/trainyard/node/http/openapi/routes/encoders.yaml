@@ -42,5 +42,5 @@ routes:
     request:
       files:
         application/octet-stream:
-          schema: {type: string}
+          schema: {type: string, format: binary}
     errors: [BODY_TOO_LARGE, INSUFFICIENT_STORAGE, CASSANDRA_UNAVAILABLE]

@@ -179,7 +179,7 @@ routes:
     request:
       files:
         application/octet-stream:
-          schema: {contentMediaType: application/octet-stream}
+          schema: {type: string, format: binary}
     errors: [MODEL_NOT_FOUND, DATASET_NOT_FOUND, INVALID_ITEM, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
 
   MODEL_PREDICTIONS:
@@ -212,10 +212,11 @@ routes:
         schema: {type: boolean, default: false}
     request:
       files:
-        text/csv:
-          schema: {contentMediaType: text/csv}
         application/octet-stream:
-          schema: {contentMediaType: application/octet-stream}
+          schema:
+            type: string
+            format: binary
+            description: A table file. Its content type may also be text/csv.
         multipart/form-data:
           schema:
             type: object
@@ -223,9 +224,10 @@ routes:
               pictures:
                 type: array
                 description: Picture files, each as a part with this name.
-                items: {contentMediaType: application/octet-stream}
+                items: {type: string, format: binary}
               table:
-                contentMediaType: application/octet-stream
+                type: string
+                format: binary
                 description: A table file, instead of pictures.
     response:
       csv: true

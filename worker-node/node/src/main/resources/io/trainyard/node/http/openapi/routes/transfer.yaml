@@ -45,6 +45,7 @@ routes:
             properties:
               export:
                 type: string
+                format: binary
                 contentMediaType: application/zip
                 description: A file from the export route.
     errors:

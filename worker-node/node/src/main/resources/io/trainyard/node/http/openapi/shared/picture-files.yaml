@@ -1,5 +1,5 @@
-{{#pictureTypes}}
-{{.}}:
+application/octet-stream:
   schema:
-    contentMediaType: {{.}}
-{{/pictureTypes}}
+    type: string
+    format: binary
+    description: A picture file, with any of the content types {{pictureTypes}}.

@@ -7,19 +7,19 @@ multipart/form-data:
         type: string
       table:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: >-
           A table with a column to predict: CSV, also compressed with gzip or zip, XLSX, ODS,
           Parquet, JSON Lines or ARFF.
       testTable:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: >-
           A table with the same columns, used as the test set. For a forecast, it is the plan: the
           coming rows with the columns that are known in advance, and without the label.
       pictures:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: >-
           A zip file of pictures: in one folder for each class, or with a table or file names that
           give the classes, numbers or tags. Or a zip file of .txt files, in a folder for each class.
@@ -27,25 +27,25 @@ multipart/form-data:
           NumPy file (.npz) with arrays of pictures and labels.
       testPictures:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: >-
           A zip file of the same structure, used as the test set; otherwise folders named `test` in
           `pictures` are used.
       trainImages:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: An IDX file, compressed with gzip or not; requires `trainLabels`.
       trainLabels:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: An IDX file, compressed with gzip or not.
       testImages:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: An IDX file, compressed with gzip or not; requires `testLabels`.
       testLabels:
         type: string
-        contentMediaType: application/octet-stream
+        format: binary
         description: An IDX file, compressed with gzip or not.
       label:
         type: string
