@@ -19,6 +19,9 @@ public record StartLog(Path path, long offset) {
   private static final int MAX_READ_BYTES = 64 << 10;
   private static final Pattern ERROR = Pattern.compile("\\b(ERROR|FATAL)\\b|^(Exception|Error)\\b");
 
+  /** The JVM prints these at every start, before the program can say anything. */
+  private static final Pattern JVM_NOTICE = Pattern.compile("^(WARNING: |(NOTE: )?Picked up )");
+
   /** For a process that is about to start. */
   public static StartLog fromNowOn(Path path) {
     return new StartLog(path, path.toFile().length());
@@ -45,7 +48,7 @@ public record StartLog(Path path, long offset) {
       byte[] bytes = new byte[(int) (end - from)];
       file.seek(from);
       file.readFully(bytes);
-      return new String(bytes, UTF_8).lines().toList();
+      return new String(bytes, UTF_8).lines().dropWhile(JVM_NOTICE.asPredicate()).toList();
     }
   }
 }

@@ -37,6 +37,17 @@ class StartLogTest {
   }
 
   @Test
+  void theNoticesOfTheJvmDoNotComeBeforeTheCause() throws IOException {
+    StartLog log =
+        start(
+            "Picked up JAVA_TOOL_OPTIONS: -Xss1m",
+            "WARNING: Using incubator modules: jdk.incubator.vector",
+            "X is not a setting.");
+
+    assertThat(log.excerpt(10)).containsExactly("X is not a setting.");
+  }
+
+  @Test
   void aRotatedFileIsReadFromItsBeginning() throws IOException {
     start("a long line of an earlier start");
     StartLog log = start();
