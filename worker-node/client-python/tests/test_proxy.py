@@ -11,7 +11,7 @@ def proxy(status):
     """Answers every request with a page of its own, as nginx does."""
 
     class Refusal(BaseHTTPRequestHandler):
-        def do_GET(self):
+        def do_HEAD(self):
             self.send_error(status)
 
     with HTTPServer(("127.0.0.1", 0), Refusal) as server:
@@ -31,7 +31,7 @@ def proxy(status):
 )
 def test_the_error_has_the_reason_of_the_proxy(proxy, status, code, words):
     with pytest.raises(trainyard.TrainyardError) as refusal:
-        trainyard.connect(proxy + "trainyard/", "token", patience=0).runs()
+        trainyard.connect(proxy + "trainyard/", "token", patience=0)
 
     assert refusal.value.code == code
     assert refusal.value.detail.startswith(f"The proxy at {proxy} answers {status}")
