@@ -3,19 +3,13 @@ package io.trainyard.localcluster;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
-import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -31,16 +25,15 @@ import org.slf4j.LoggerFactory;
 public final class ExtraWorkers {
   private static final Logger LOG = LoggerFactory.getLogger(ExtraWorkers.class);
   private static final int INTERVAL_SECONDS = 5;
-  private static final int TIMEOUT_MILLIS = 4000;
 
   private final LocalCluster cluster;
   private final ExtraWorkerPlan plan;
-  private final String bearer;
+  private final MasterQuery query;
 
   private ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, String bearer) {
     this.cluster = cluster;
     this.plan = plan;
-    this.bearer = bearer;
+    this.query = new MasterQuery(bearer);
   }
 
   /** Does nothing if the workers of the cluster are enough for its threads. */
@@ -57,7 +50,7 @@ public final class ExtraWorkers {
 
   private void tick() {
     Snapshot now = cluster.supervisor().snapshot();
-    Optional<String> master = masterToAsk(now.services());
+    Optional<String> master = MasterQuery.masterToAsk(now.services());
     // The embedded mode has a worker during a search, and leaves its master alone otherwise.
     if (now.phase() != LocalClusterPhase.READY || master.isEmpty() || cluster.workers().isEmpty()) {
       return;
@@ -70,21 +63,11 @@ public final class ExtraWorkers {
     }
   }
 
-  /** Only one that is up: another program could have the port, and must not get the token. */
-  static Optional<String> masterToAsk(List<ServiceStatus> services) {
-    return services.stream()
-        .filter(ServiceStatus::isUp)
-        .filter(one -> one.kind() == ServiceKind.MASTER || one.kind() == ServiceKind.TUNNEL)
-        // A tunnel lists the addresses of all masters.
-        .map(one -> one.address().split(",", -1)[0])
-        .findFirst();
-  }
-
   private void adjust(LocalWorkers workers, String master) throws IOException {
-    List<SearchView> searches = get(master, Route.SEARCHES, SearchList.class).searches();
+    List<SearchView> searches = query.get(master, Route.SEARCHES, SearchList.class).searches();
     List<String> extra = workers.extra();
     List<WorkerView> views =
-        extra.isEmpty() ? List.of() : get(master, Route.WORKERS, WorkerList.class).workers();
+        extra.isEmpty() ? List.of() : query.get(master, Route.WORKERS, WorkerList.class).workers();
     int all = workers.countRegular() + extra.size();
     for (int left = plan.toStart(searches, all, extra.size(), ComputerMemory.now());
         left > 0;
@@ -93,18 +76,6 @@ public final class ExtraWorkers {
     }
     for (String name : plan.toStop(searches, views, extra)) {
       workers.removeExtra(name);
-    }
-  }
-
-  private <T> T get(String master, Route route, Class<T> type) throws IOException {
-    HttpURLConnection connection =
-        (HttpURLConnection)
-            URI.create(master + route.path()).toURL().openConnection(Proxy.NO_PROXY);
-    connection.setConnectTimeout(TIMEOUT_MILLIS);
-    connection.setReadTimeout(TIMEOUT_MILLIS);
-    connection.setRequestProperty("Authorization", bearer);
-    try (InputStream body = connection.getInputStream()) {
-      return Json.read(body.readAllBytes(), type);
     }
   }
 }

@@ -43,7 +43,7 @@ public final class LocalWorkers {
     this.supervisorThread = supervisorThread;
   }
 
-  synchronized LocalClusterConfig config() {
+  public synchronized LocalClusterConfig config() {
     return config;
   }
 
@@ -95,7 +95,7 @@ public final class LocalWorkers {
     }
   }
 
-  synchronized boolean isEmpty() {
+  public synchronized boolean isEmpty() {
     return config.endpoints().servicesOf(ServiceKind.WORKER).isEmpty();
   }
 

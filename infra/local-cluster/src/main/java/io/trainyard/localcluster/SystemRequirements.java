@@ -45,6 +45,11 @@ public final class SystemRequirements {
   }
 
   /** Judges a value of os.name. */
+  public static boolean isMac(String system) {
+    return system.startsWith("Mac");
+  }
+
+  /** Judges a value of os.name. */
   public static boolean isWindows(String system) {
     return system.toLowerCase(Locale.ROOT).startsWith("windows");
   }

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.OnDemandWorker;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.awake.StayAwake;
 import io.trainyard.localcluster.doctor.DatabaseCheck;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.ThreadLimit;
@@ -161,6 +162,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     started.supervisor().onChange(revision::increment);
     revision.increment();
     OnDemandWorker.startFor(started, options.expectsWork());
+    StayAwake.startFor(started);
     if (options.extraWorkers()) {
       ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
     }

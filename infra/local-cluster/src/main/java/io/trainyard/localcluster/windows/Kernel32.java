@@ -20,6 +20,8 @@ public final class Kernel32 {
   private static final int MEMORY_COUNTERS_BYTES = 72;
   private static final int WORKING_SET_OFFSET = 16;
   private static final int DRIVE_REMOTE = 4;
+  private static final int ES_CONTINUOUS = 0x8000_0000;
+  private static final int ES_SYSTEM_REQUIRED = 1;
 
   private Kernel32() {}
 
@@ -70,6 +72,15 @@ public final class Kernel32 {
   /** Whether the letter of its drive stands for a folder of another computer. */
   public static boolean isOnRemoteDrive(Path absolute) {
     return call("GetDriveTypeW", new WString(String.valueOf(absolute.getRoot()))) == DRIVE_REMOTE;
+  }
+
+  /**
+   * Keeps the computer, but not its display, awake until this thread says otherwise or ends.
+   * Returns false if Windows refuses.
+   */
+  public static boolean requireSystem(boolean required) {
+    return call("SetThreadExecutionState", ES_CONTINUOUS | (required ? ES_SYSTEM_REQUIRED : 0))
+        != 0;
   }
 
   static int call(String function, Object... arguments) {

@@ -7,7 +7,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ExtraWorkersTest {
+class MasterQueryTest {
   private static final String FIRST = "http://127.0.0.1:5000";
   private static final String SECOND = "http://127.0.0.1:5001";
 
@@ -17,15 +17,15 @@ class ExtraWorkersTest {
     ServiceStatus up = service(ServiceKind.MASTER, SECOND, State.UP);
     ServiceStatus worker = service(ServiceKind.WORKER, "http://127.0.0.1:5100", State.UP);
 
-    assertThat(ExtraWorkers.masterToAsk(List.of(down, worker, up))).hasValue(SECOND);
-    assertThat(ExtraWorkers.masterToAsk(List.of(down, worker))).isEmpty();
+    assertThat(MasterQuery.masterToAsk(List.of(down, worker, up))).hasValue(SECOND);
+    assertThat(MasterQuery.masterToAsk(List.of(down, worker))).isEmpty();
   }
 
   @Test
   void aJoinedComputerAsksThroughItsTunnel() {
     ServiceStatus tunnel = service(ServiceKind.TUNNEL, FIRST + "," + SECOND, State.UP);
 
-    assertThat(ExtraWorkers.masterToAsk(List.of(tunnel))).hasValue(FIRST);
+    assertThat(MasterQuery.masterToAsk(List.of(tunnel))).hasValue(FIRST);
   }
 
   private static ServiceStatus service(ServiceKind kind, String address, State state) {

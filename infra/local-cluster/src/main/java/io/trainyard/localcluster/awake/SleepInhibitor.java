@@ -1,0 +1,37 @@
+package io.trainyard.localcluster.awake;
+
+import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.windows.Kernel32;
+import java.util.List;
+
+/**
+ * Asks the operating system not to go to sleep. The request ends with this process, also if it is
+ * killed. For one thread, to which Windows ties the request.
+ */
+@FunctionalInterface
+interface SleepInhibitor {
+  /** Makes, renews or ends the request. Returns false if it is wanted and has failed for good. */
+  boolean set(boolean awake);
+
+  static SleepInhibitor of(String system) {
+    if (SystemRequirements.isWindows(system)) {
+      return awake -> (Kernel32.isAvailable() && Kernel32.requireSystem(awake)) || !awake;
+    }
+    return new CommandInhibitor(commandsOf(system));
+  }
+
+  /**
+   * Linux desktops measure idle time themselves, so the lock on sleep comes first. A remote login
+   * may take only the one on idleness, which systemd's own timer heeds.
+   */
+  static List<List<String>> commandsOf(String system) {
+    return SystemRequirements.isMac(system)
+        ? List.of(List.of("caffeinate", "-i"))
+        : List.of(systemdInhibit("sleep"), systemdInhibit("idle"));
+  }
+
+  private static List<String> systemdInhibit(String what) {
+    return List.of(
+        "systemd-inhibit", "--what=" + what, "--who=Trainyard", "--why=A run is training");
+  }
+}
