@@ -121,9 +121,15 @@ final class LocalClusterButtons {
         });
   }
 
+  static String stopWarning(Translations texts, @Nullable LocalClusterStatus status) {
+    return status != null && LocalClusterControl.isJoined(status)
+        ? texts.get("services.stopSureJoined")
+        : texts.get("services.stopSure");
+  }
+
   private void stop() {
     String title = texts.get("services.stop");
-    if (ConfirmationDialogs.ask(stop, texts, title, texts.get("services.stopSure"), title)) {
+    if (ConfirmationDialogs.ask(stop, texts, title, stopWarning(texts, status), title)) {
       runTask(title, localCluster::stop);
     }
   }
