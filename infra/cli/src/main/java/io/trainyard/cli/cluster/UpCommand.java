@@ -108,7 +108,7 @@ public final class UpCommand extends ProcessCommand {
     console.print("  " + invitation.text());
     if (invitation.gateway().hosts().size() > 1) {
       console.print(
-          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one of them.");
+          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one address.");
     }
   }
 

@@ -14,9 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -133,6 +137,46 @@ class TunnelTest extends RunningGateway {
       assertThat(address.call(fingerprint, GatewayClient::host)).isEqualTo(SECOND);
       assertThatThrownBy(() -> address.call("aIfbwe5reuuYVSssGlPwjQ", GatewayClient::host))
           .hasCauseInstanceOf(ConnectException.class);
+    }
+  }
+
+  @Test
+  void onBusyCoresAllClientsComeBackWithOneHandshakeForEachAttempt() throws Exception {
+    keepAllCoresBusy();
+    try (Cable cable = cable(FIRST, 0)) {
+      Tunnel tunnel = tunnelTo(cable.port(), FIRST);
+      fallSilent(tunnel);
+      await().until(() -> tunnel.ping().equals(Tunnel.PING_INTERVAL));
+      int before = cable.connections();
+      AtomicInteger attempts = new AtomicInteger();
+      Callable<Boolean> client =
+          () -> await().ignoreExceptions().until(() -> attempt(attempts), through -> through);
+
+      for (Future<Boolean> back : threads.invokeAll(Collections.nCopies(20, client))) {
+        assertThat(back.get()).isTrue();
+      }
+
+      assertThat(cable.connections() - before).isBetween(20, attempts.get());
+    }
+  }
+
+  /** Until the threads are interrupted at the end of the test. */
+  private void keepAllCoresBusy() {
+    for (int core = 0; core < Runtime.getRuntime().availableProcessors(); core++) {
+      threads.execute(
+          () -> {
+            Random random = new Random(1);
+            while (!Thread.currentThread().isInterrupted()) {
+              random.nextBytes(new byte[1024]);
+            }
+          });
+    }
+  }
+
+  private boolean attempt(AtomicInteger attempts) throws IOException {
+    attempts.incrementAndGet();
+    try (Socket socket = connect()) {
+      return echoes(socket);
     }
   }
 
