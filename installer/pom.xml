@@ -529,6 +529,22 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <!-- From macOS 15 on, an app needs the user's permission to reach other computers, and this text to ask for it. -->
+                <id>local-network</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>/usr/bin/plutil</executable>
+                  <arguments>
+                    <argument>-replace</argument><argument>NSLocalNetworkUsageDescription</argument>
+                    <argument>-string</argument><argument>Trainyard connects to your other computers, so that they can train together.</argument>
+                    <argument>${image.root}/Contents/Info.plist</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <!-- fill-image breaks the seal of jpackage, and macOS calls such an app damaged. Nothing may change the app after this. -->
                 <id>sign</id>
                 <phase>prepare-package</phase>

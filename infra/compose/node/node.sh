@@ -28,6 +28,10 @@ if cpu=$(grep -m 1 '^flags' /proc/cpuinfo); then
       ;;
   esac
 fi
+# With ARM's SVE, Java 17 compiles no comparisons and blends of vectors. With NEON, it does.
+if [ "$(uname -m)" = aarch64 ] && grep -q '^Features.*\bsve\b' /proc/cpuinfo; then
+  vectors=(-XX:UseSVE=0)
+fi
 
 # Scaled workers have no configured name. The container's name stays the same after a restart.
 if [ -z "${TRAINYARD_NODE_ID:-}" ] && [ "$role" = worker ]; then

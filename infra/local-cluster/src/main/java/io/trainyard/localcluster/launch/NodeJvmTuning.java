@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,15 +45,21 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
       return new NodeJvmTuning(Set.of());
     }
     try (var lines = Files.lines(CPU_INFO, US_ASCII)) {
-      return new NodeJvmTuning(
-          lines
-              .filter(line -> line.startsWith("flags"))
-              .findFirst()
-              .map(line -> (Set<String>) new HashSet<>(Arrays.asList(line.split("\\s+", -1))))
-              .orElse(Set.of()));
+      return of(lines, System.getProperty("os.arch"));
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
+  }
+
+  /** An emulator can show the processor of another architecture, whose flags this JVM refuses. */
+  static NodeJvmTuning of(Stream<String> cpuInfo, String architecture) {
+    String title = architecture.equals("aarch64") ? "Features" : "flags";
+    return new NodeJvmTuning(
+        cpuInfo
+            .filter(line -> line.startsWith(title))
+            .findFirst()
+            .map(line -> Set.copyOf(Arrays.asList(line.split("\\s+", -1))))
+            .orElse(Set.of()));
   }
 
   /** Native libraries read these variables when the process starts, so they cannot be set later. */
@@ -137,6 +142,10 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
     // On the first Xeons with AVX-512, the JVM would use vectors of half the width.
     Stream<String> ofProcessor =
         Stream.of("-XX:UseAVX=3").filter(flag -> cpuFlags.containsAll(SKYLAKE_X));
-    return Stream.of(Stream.of(ofRole), common, ofProcessor).flatMap(flags -> flags).toList();
+    // With ARM's SVE, Java 17 compiles no comparisons and blends of vectors. With NEON, it does.
+    Stream<String> ofArm = Stream.of("-XX:UseSVE=0").filter(flag -> cpuFlags.contains("sve"));
+    return Stream.of(Stream.of(ofRole), common, ofProcessor, ofArm)
+        .flatMap(flags -> flags)
+        .toList();
   }
 }

@@ -50,7 +50,7 @@ public final class ChildProcess implements ServiceProcess {
 
   @Override
   public Optional<Duration> cpuTime() {
-    return process.info().totalCpuDuration();
+    return ProcessorTime.of(process.toHandle());
   }
 
   @Override

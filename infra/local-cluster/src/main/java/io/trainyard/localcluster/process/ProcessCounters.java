@@ -16,10 +16,7 @@ public record ProcessCounters(@Nullable Long processorNanos, @Nullable Long byte
 
   public static ProcessCounters of(long pid) {
     return new ProcessCounters(
-        ProcessHandle.of(pid)
-            .flatMap(process -> process.info().totalCpuDuration())
-            .map(Duration::toNanos)
-            .orElse(null),
+        ProcessHandle.of(pid).flatMap(ProcessorTime::of).map(Duration::toNanos).orElse(null),
         bytesOf(pid));
   }
 

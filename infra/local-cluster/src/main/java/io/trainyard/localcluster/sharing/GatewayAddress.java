@@ -3,6 +3,7 @@ package io.trainyard.localcluster.sharing;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.port.PortAllocator;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -89,17 +90,31 @@ public record GatewayAddress(List<String> hosts, int port) {
               + "; check the address, and that the cluster is running and shared there.",
           e);
     } catch (SocketTimeoutException | NoRouteToHostException e) {
-      throw new JoinException(
-          JoinException.Obstacle.UNREACHABLE,
-          text()
-              + " cannot be reached; check the address and the network. If the other computer has a"
-              + " firewall, allow connections to port "
-              + port
-              + ".",
-          e);
+      throw unreachable(e, System.getProperty("os.name"));
     } catch (IOException e) {
       throw new LocalClusterException(
           "The connection to " + text() + " failed: " + e.getMessage() + ".", e);
     }
+  }
+
+  /** If macOS denies a program the local network, it reports that there is no route. */
+  JoinException unreachable(IOException cause, String system) {
+    if (cause instanceof NoRouteToHostException && SystemRequirements.isMac(system)) {
+      return new JoinException(
+          JoinException.Obstacle.NO_LOCAL_NETWORK,
+          text()
+              + " cannot be reached; allow Trainyard, or the terminal in which it runs, in System"
+              + " Settings > Privacy & Security > Local Network. If it is allowed, check the address"
+              + " and that the other computer is on.",
+          cause);
+    }
+    return new JoinException(
+        JoinException.Obstacle.UNREACHABLE,
+        text()
+            + " cannot be reached; check the address and the network. If the other computer has a"
+            + " firewall, allow connections to port "
+            + port
+            + ".",
+        cause);
   }
 }

@@ -16,6 +16,7 @@ public final class JoinException extends LocalClusterException {
     OTHER_COMPUTER,
     NOT_SHARED,
     UNREACHABLE,
+    NO_LOCAL_NETWORK,
     IN_USE
   }
 

@@ -9,6 +9,7 @@ import java.time.Instant;
  */
 final class HangDetector {
   static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration LEAST_WORK = Duration.ofMillis(100);
 
   /** After a longer time without a check, the supervisor did not run either, so it counts anew. */
@@ -21,6 +22,11 @@ final class HangDetector {
   HangDetector(Instant started) {
     this.since = started;
     this.checked = started;
+  }
+
+  /** Readiness is checked far more often, and on macOS, each measurement starts a program. */
+  boolean isDue(Instant now) {
+    return Duration.between(checked, now).abs().compareTo(INTERVAL) >= 0;
   }
 
   /**

@@ -207,7 +207,10 @@ final class SupervisedService {
     }
     if (running instanceof Up && failedChecks >= FAILED_CHECKS_UNTIL_SILENT) {
       state = new Silent(running.child(), clock.instant());
-    } else if (running instanceof Starting && service().kind().isNode() && !hung) {
+    } else if (running instanceof Starting
+        && service().kind().isNode()
+        && !hung
+        && hangDetector.isDue(clock.instant())) {
       killIfHanging(running.child());
     }
   }

@@ -42,6 +42,12 @@ class ContainerFlagsTest {
             "OPENBLAS_CORETYPE=SkylakeX", "-XX:UseAVX=3", "avx512bw avx512dq avx512cd avx512vl");
   }
 
+  @Test
+  void theScriptHasTheFlagsForArm() {
+    assertThat(new NodeJvmTuning(Set.of("sve")).masterFlags(Path.of("$natives")))
+        .allMatch(this::isInScript);
+  }
+
   private boolean isInScript(String flag) {
     return script.contains(" " + flag) || script.contains("(" + flag);
   }

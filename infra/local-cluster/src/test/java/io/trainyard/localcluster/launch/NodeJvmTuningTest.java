@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NodeJvmTuningTest {
@@ -26,6 +27,22 @@ class NodeJvmTuningTest {
     assertThat(new NodeJvmTuning(all).masterFlags(Path.of("natives"))).contains("-XX:UseAVX=3");
     assertThat(new NodeJvmTuning(Set.of("avx2")).masterFlags(Path.of("natives")))
         .noneMatch(flag -> flag.contains("UseAVX"));
+  }
+
+  @Test
+  void turnsSveOffOnlyWhereProcessorAndJavaHaveIt() {
+    String graviton = "Features\t: fp asimd aes sha512 sve asimdfhm";
+
+    assertThat(flagsOn(graviton, "aarch64")).contains("-XX:UseSVE=0");
+    assertThat(flagsOn(graviton, "amd64")).doesNotContain("-XX:UseSVE=0");
+    assertThat(flagsOn("Features\t: fp asimd aes", "aarch64")).doesNotContain("-XX:UseSVE=0");
+    assertThat(flagsOn("flags\t: avx512f avx512bw avx512dq avx512cd avx512vl", "amd64"))
+        .contains("-XX:UseAVX=3");
+  }
+
+  private static List<String> flagsOn(String features, String architecture) {
+    return NodeJvmTuning.of(Stream.of("processor\t: 0", features), architecture)
+        .masterFlags(Path.of("natives"));
   }
 
   @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.sharing.ComputerAddresses.Found;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,19 @@ class GatewayAddressTest {
 
     assertThat(ComputerAddresses.bestFirst(newestFirst))
         .containsExactly("192.168.1.20", "192.168.2.20", "10.9.0.2", "10.8.0.2", "172.17.0.1");
+  }
+
+  @Test
+  void onlyAMissingRouteOnAMacPointsToItsPermission() {
+    GatewayAddress address = new GatewayAddress("desk", 7443);
+
+    assertThat(address.unreachable(new NoRouteToHostException(), "Mac OS X"))
+        .hasMessageContaining("Privacy & Security > Local Network")
+        .hasMessageNotContaining("firewall");
+    assertThat(address.unreachable(new SocketTimeoutException(), "Mac OS X"))
+        .hasMessageContaining("firewall");
+    assertThat(address.unreachable(new NoRouteToHostException(), "Linux"))
+        .hasMessageContaining("firewall");
   }
 
   @Test
