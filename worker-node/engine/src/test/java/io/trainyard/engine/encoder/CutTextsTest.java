@@ -3,6 +3,7 @@ package io.trainyard.engine.encoder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.encoder.TextEmbedding.CutTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
