@@ -65,7 +65,8 @@ class OperatorRecipesIT {
     List<String> master = cluster.services(ServiceKind.MASTER);
 
     String said = interruptBackup(folder.resolve("backup.zip"), killed);
-    ShellCommand.Result next = cluster.succeed("dataset", "list");
+    // Both run as processes, which a start needs. After Ctrl+C, `start` waits for the restart.
+    ShellCommand.Result next = cluster.succeed(killed ? "storage" : "start");
 
     if (killed) {
       assertThat(next.err()).contains("A backup was interrupted, and has now been taken back.");
@@ -73,7 +74,7 @@ class OperatorRecipesIT {
       assertThat(said).contains("was cancelled", "Trainyard starts again");
       assertThat(next.err()).doesNotContain("interrupted");
     }
-    assertThat(next.out()).contains(DATASET);
+    assertThat(cluster.succeed("dataset", "list").out()).contains(DATASET);
     assertThat(folder).isEmptyDirectory();
     assertThat(cluster.services(ServiceKind.MASTER)).isEqualTo(master);
     assertThat(cluster.services(ServiceKind.WORKER)).hasSize(1);
