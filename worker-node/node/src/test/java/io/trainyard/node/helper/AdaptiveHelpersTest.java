@@ -113,7 +113,7 @@ class AdaptiveHelpersTest {
 
     assertThat(end.trainLoss()).isLessThan(0.001);
     assertThat(end.workers()).extracting(WorkerCountChange::workers).containsExactly(2, 1, 2);
-    assertThat(log).singleElement().asString().endsWith("did not arrive in time");
+    assertThat(log).satisfiesExactly(line -> assertThat(line).endsWith("did not arrive in time"), line -> assertThat(line).isEqualTo("laptop helps again"));
   }
 
   @Tag("long")
@@ -133,9 +133,7 @@ class AdaptiveHelpersTest {
       long inThirdEpoch = ownAtEpochEnd.get(back + 2) - ownAtEpochEnd.get(back + 1);
       assertThat(inThirdEpoch).as("after epoch %s", back).isLessThan(ITEMS * 2 / 3);
     }
-    assertThat(log)
-        .hasSizeGreaterThanOrEqualTo(10)
-        .allMatch(line -> line.endsWith("did not arrive in time"));
+    assertThat(log).filteredOn("laptop helps again"::equals).hasSizeGreaterThanOrEqualTo(10);
   }
 
   @Tag("long")

@@ -36,7 +36,7 @@ public final class WorkLedger {
 
   /**
    * @param computerOf asked once for each worker
-   * @param log receives a sentence when a helper is released
+   * @param log receives a sentence when a helper is released, and when it is back
    */
   public WorkLedger(String owner, UnaryOperator<String> computerOf, Consumer<String> log) {
     this.owner = owner;
@@ -55,8 +55,12 @@ public final class WorkLedger {
   }
 
   public void addWork(String worker, double nanos) {
-    entry(worker).work += nanos;
-    entry(worker).released = null;
+    Entry entry = entry(worker);
+    entry.work += nanos;
+    if (entry.released != null) {
+      entry.released = null;
+      log.accept(entry.computer + " helps again");
+    }
   }
 
   /** Negative if the helper has delayed the run. */
