@@ -17,6 +17,9 @@ record HelperResult(ShareMetrics metrics, QuantizedChange change, double relativ
   private static final double LOSS_TOLERANCE = 0.3;
   private static final double MAX_DISTANCE_RATIO = 10;
 
+  /** Below 1, because a result that wipes the parameters moves them by their norm. */
+  private static final double MAX_PART_OF_NORM = 0.75;
+
   /** Why the result must not be used; empty if it is plausible beside the owner's share. */
   Optional<Release> refusal(OwnShare own) {
     if (change.bytes().length != QuantizedChange.bytesFor(own.start().length())) {
@@ -39,6 +42,7 @@ record HelperResult(ShareMetrics metrics, QuantizedChange change, double relativ
    * parameters, while a helper whose Adam has fresh moments moves them a hundred times as far.
    */
   private static boolean isTooFar(double distance, OwnShare own) {
-    return distance > MAX_DISTANCE_RATIO * own.distance() && distance > own.start().norm();
+    return distance > MAX_DISTANCE_RATIO * own.distance()
+        && distance > MAX_PART_OF_NORM * own.start().norm();
   }
 }

@@ -113,7 +113,10 @@ class AdaptiveHelpersTest {
 
     assertThat(end.trainLoss()).isLessThan(0.001);
     assertThat(end.workers()).extracting(WorkerCountChange::workers).containsExactly(2, 1, 2);
-    assertThat(log).satisfiesExactly(line -> assertThat(line).endsWith("did not arrive in time"), line -> assertThat(line).isEqualTo("laptop helps again"));
+    assertThat(log)
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("did not arrive in time"),
+            line -> assertThat(line).isEqualTo("laptop helps again"));
   }
 
   @Tag("long")

@@ -25,6 +25,15 @@ class HelperPauseTest {
         .hasToString(seconds);
   }
 
+  @ParameterizedTest
+  @CsvSource({"HIGH_LOSS, LARGE_CHANGE", "NO_GAIN, SLOW_LINK"})
+  void reasonsOfOneKindAddUp(Release first, Release second) {
+    HelperPause pause = HelperPause.after(null, first, 0);
+
+    assertThat(HelperPause.after(pause, second, pause.until()).length())
+        .isEqualTo(2 * pause.length());
+  }
+
   @Test
   void anotherReasonOrALongTimeOfHelpStartsAgain() {
     HelperPause longest = new HelperPause(Release.NO_GAIN, 0, Duration.ofMinutes(2).toNanos());

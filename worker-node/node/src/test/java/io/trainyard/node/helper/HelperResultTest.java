@@ -24,6 +24,7 @@ class HelperResultTest {
     "an equal share with that loss,  1,     0.02,  4,   0.6,   1,   HIGH_LOSS",
     "a small share that diverged,    1,     0.02,  4,   9,     0.1, HIGH_LOSS",
     "a jump beyond the parameters,   2,     0.5,   60,  0.5,   1,   LARGE_CHANGE",
+    "a jump by about their norm,     2,     0.5,   48,  0.5,   1,   LARGE_CHANGE",
     "a loss that is no number,       2,     0.5,   2,   NaN,   1,   NOT_FINITE",
     "a change that is no number,     2,     0.5,   NaN, 0.5,   1,   NOT_FINITE"
   })
