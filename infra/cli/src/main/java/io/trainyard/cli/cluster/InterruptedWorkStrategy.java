@@ -53,10 +53,21 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
     }
     TrainyardHome own = TrainyardHome.namedIn(console.environment());
     for (TrainyardHome home : new LinkedHashSet<>(List.of(own, own.active()))) {
-      Optional<SupervisorOptions> stopped = new InterruptedWork(home, this::say).settleIfIdle();
+      Optional<SupervisorOptions> stopped = settle(home);
       if (stopped.isPresent() && !STARTING.contains(command) && !cluster.isCompose()) {
         restart(stopped.get());
       }
+    }
+  }
+
+  /** A failure does not block {@code doctor} and the like: each start and job settles again. */
+  private Optional<SupervisorOptions> settle(TrainyardHome home)
+      throws IOException, InterruptedException {
+    try {
+      return new InterruptedWork(home, this::say).settleIfIdle();
+    } catch (LocalClusterException e) {
+      say(String.valueOf(e.getMessage()));
+      return Optional.empty();
     }
   }
 

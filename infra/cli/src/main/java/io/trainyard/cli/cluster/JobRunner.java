@@ -36,10 +36,23 @@ final class JobRunner {
   int run(Job job, String stopping, Job.Step report) throws IOException, InterruptedException {
     Thread main = Thread.currentThread();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> cancel(main), "cancel"));
+    int exitCode;
     try {
-      return attempt(job, stopping, report);
-    } finally {
+      exitCode = attempt(job, stopping, report);
+    } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+      restartAfterFailure();
+      throw failure;
+    }
+    restart();
+    return exitCode;
+  }
+
+  /** If the start fails too, its error must not replace that of the job. */
+  private void restartAfterFailure() throws InterruptedException {
+    try {
       restart();
+    } catch (IOException | LocalClusterException e) {
+      console.print(Words.safe(e.getMessage() + " Trainyard is stopped; type `trainyard start`."));
     }
   }
 

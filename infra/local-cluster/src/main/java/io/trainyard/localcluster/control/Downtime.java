@@ -5,6 +5,7 @@ import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Job;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ public final class Downtime implements AutoCloseable {
 
   private void shutDown() throws IOException, InterruptedException {
     SupervisorClient supervisor = new SupervisorClient(home);
-    Optional<LocalClusterStatus> running = afterMove(supervisor);
+    Optional<LocalClusterStatus> running = afterStart(supervisor);
     if (running.isPresent()) {
       record(state.with(Restart.like(running.get())));
     }
@@ -111,18 +112,22 @@ public final class Downtime implements AutoCloseable {
     LocalCluster.cleanUp(home);
   }
 
-  /** A stop would cancel a move that another command has begun. */
-  private static Optional<LocalClusterStatus> afterMove(SupervisorClient supervisor)
+  /** A stop would cancel a start or a move that another command has begun. */
+  private static Optional<LocalClusterStatus> afterStart(SupervisorClient supervisor)
       throws IOException, InterruptedException {
     StatusWatch watch = supervisor.watch();
     Optional<LocalClusterStatus> now = supervisor.status();
-    while (now.flatMap(LocalClusterStatus::move).isPresent()) {
+    while (now.filter(Downtime::isStarting).isPresent()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       now = watch.next(Duration.ofSeconds(1));
     }
     return now.filter(status -> status.phase().isAlive());
+  }
+
+  private static boolean isStarting(LocalClusterStatus status) {
+    return status.move().isPresent() || status.phase() == LocalClusterPhase.STARTING;
   }
 
   /** Empty if nothing was stopped. */

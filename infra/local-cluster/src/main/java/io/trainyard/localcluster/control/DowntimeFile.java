@@ -56,7 +56,9 @@ public record DowntimeFile(
       return Optional.empty();
     } catch (IOException e) {
       throw new LocalClusterException(
-          "The file " + home.downtimeFile() + " cannot be read: " + e.getMessage() + ".", e);
+          "The file %s cannot be read: %s. It records an unfinished backup or restore. Delete it, and repeat that command."
+              .formatted(home.downtimeFile(), e.getMessage()),
+          e);
     }
   }
 

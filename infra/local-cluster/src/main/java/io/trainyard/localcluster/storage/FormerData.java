@@ -41,11 +41,24 @@ public record FormerData(TrainyardHome home) {
       if (DowntimeFile.read(home).flatMap(DowntimeFile::commit).isPresent()) {
         throw busy();
       }
+      refuseAfterUnrecordedRestore();
       for (Path folder : folders()) {
         if (agreed.contains(folder)) {
           PatientFiles.deleteTree(folder);
         }
       }
+    }
+  }
+
+  /**
+   * Versions up to 0.5.0 did not record a restore, so only these folders show an unfinished one.
+   */
+  private void refuseAfterUnrecordedRestore() throws IOException {
+    List<Path> folders = leftByRestores();
+    if (folders.size() > 1 && folders.contains(Restore.unpacked(home))) {
+      throw new LocalClusterException(
+          "An earlier version did not finish a restore, so these folders may have the only copy of your data: %s. Restore the backup again, or delete them by hand."
+              .formatted(folders));
     }
   }
 

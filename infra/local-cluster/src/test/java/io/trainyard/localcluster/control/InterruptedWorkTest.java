@@ -147,6 +147,17 @@ class InterruptedWorkTest {
   }
 
   @Test
+  void whatARestoreOfAnEarlierVersionHasLeftIsNotDeleted() throws Exception {
+    TrainyardHome home =
+        new Homes(folder).with("home", "before-restore-1/" + BLOB, "restoring/" + BLOB);
+    FormerData former = new FormerData(home);
+
+    assertThatThrownBy(() -> former.delete(former.folders())).hasMessageContaining("only copy");
+
+    assertThat(former.folders()).hasSize(2);
+  }
+
+  @Test
   void keepsWhatAnEarlierVersionHasCreatedInBetween() throws Exception {
     TrainyardHome home = home();
     killAfter(RESTORE_COMMITTED, RESTORE_STEPS, home, restore(home));
