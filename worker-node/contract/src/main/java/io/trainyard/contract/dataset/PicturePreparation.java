@@ -92,4 +92,14 @@ public record PicturePreparation(
   public <R> R match(Cases<R> cases) {
     return cases.picture(this);
   }
+
+  @Override
+  public boolean takesPicturesInTables() {
+    return true;
+  }
+
+  @Override
+  public boolean hasPicturesOfTable() {
+    return table != null;
+  }
 }

@@ -97,6 +97,16 @@ public sealed interface Preparation
     return Optional.empty();
   }
 
+  /** Whether a table can hold its pictures, one in each row. */
+  default boolean takesPicturesInTables() {
+    return false;
+  }
+
+  /** Whether its pictures were read from a table. */
+  default boolean hasPicturesOfTable() {
+    return false;
+  }
+
   /** Those columns of a table of answers that tell best which row is which, the best first. */
   default List<String> namingColumns(List<String> answered) {
     return List.of();

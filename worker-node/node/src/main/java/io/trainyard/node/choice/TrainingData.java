@@ -3,7 +3,6 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
@@ -67,7 +66,9 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
 
   /** Whether it was a table, so that scripts may give its runs the settings of one. */
   boolean hasPicturesOfTable() {
-    return manifest.preparation() instanceof PicturePreparation picture && picture.table() != null;
+    return Optional.ofNullable(manifest.preparation())
+        .filter(Preparation::hasPicturesOfTable)
+        .isPresent();
   }
 
   ItemShape shape() {

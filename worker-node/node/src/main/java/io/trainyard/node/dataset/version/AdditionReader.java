@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.ErrorCode;
@@ -152,7 +151,7 @@ final class AdditionReader {
     boolean isTable = namesRows || TABLE.matcher(file.name()).matches();
     return preparation.folderUse() == FolderUse.ITEM_FILES
         && !(isTable && preparation.textFileTable().isPresent())
-        && !(preparation instanceof PicturePreparation && TABLE.matcher(file.name()).matches());
+        && !(preparation.takesPicturesInTables() && TABLE.matcher(file.name()).matches());
   }
 
   private PreparedItem prepare(Item item) {
