@@ -48,6 +48,14 @@ def test_a_series_of_texts_is_no_row():
     assert as_items(pd.Series(["good", "bad"], index=["a", "b"]), inputs) == ["good", "bad"]
 
 
+def test_a_series_of_named_pixels_is_a_row():
+    inputs = {"preparation": {"fit": "PAD", "table": {"pictures": ["pixel0", "pixel1"]}}}
+
+    rows = as_items(pd.Series({"label": 7, "pixel0": 0, "pixel1": 255}), inputs)
+
+    assert rows.to_dict("records") == [{"label": 7, "pixel0": 0, "pixel1": 255}]
+
+
 def test_the_model_has_learned_from_categories_truth_values_and_dates(prices):
     base = houses(1, seed=5).assign(area=100.0, district=10, garden=False)
     base["sold"] = pd.Timestamp("2020-06-01")

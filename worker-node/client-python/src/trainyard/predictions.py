@@ -14,7 +14,7 @@ import pandas as pd
 from . import arrays, frames, images, uploads
 from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest
-from .rows import Given, Items, as_items, takes_pictures
+from .rows import Given, Items, as_items, is_row, takes_pictures
 
 _ROW = "trainyard-row"
 FILES_IN_A_REQUEST = 100
@@ -39,7 +39,9 @@ def predict(
     query |= {} if day_first is None else {"dayFirst": day_first}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     new = list(new) if isinstance(new, Iterator) else new
-    if takes_pictures(inputs) and (answers := _in_memory(asker, new)) is not None:
+    named = [new] if isinstance(new, pd.Series) else new if isinstance(new, list) else []
+    has_rows = any(isinstance(row, pd.Series) and is_row(row, inputs) for row in named[:1])
+    if takes_pictures(inputs) and not has_rows and (answers := _in_memory(asker, new)) is not None:
         return answers
     items = None if new is None else as_items(new, inputs)
     if other.get("type") == "forecast":

@@ -23,7 +23,7 @@ def as_items(given: Given, inputs: Json) -> Items:
     if isinstance(items, Mapping):
         has_columns = all(is_list_like(value) for value in items.values())
         return pd.DataFrame(dict(items) if has_columns else [dict(items)])
-    if isinstance(items, pd.Series) and _is_row(items, inputs):
+    if isinstance(items, pd.Series) and is_row(items, inputs):
         return pd.DataFrame([items])
     listed: list[Any] = list(items) if isinstance(items, Iterable) else [items]
     if all(isinstance(item, str | os.PathLike) for item in listed):
@@ -46,8 +46,9 @@ def takes_pictures(inputs: Json) -> bool:
     return "fit" in inputs.get("preparation", {})
 
 
-def _is_row(series: "pd.Series[Any]", inputs: Json) -> bool:
+def is_row(series: "pd.Series[Any]", inputs: Json) -> bool:
     """A series can also be a column of texts or paths, whose index names no learned column."""
     table = inputs.get("preparation", {})
     learned = {column["name"] for column in table.get("inputs", []) + table.get("texts", [])}
+    learned |= set(table.get("table", {}).get("pictures", []))
     return any(isinstance(name, str) and name in learned for name in series.index)

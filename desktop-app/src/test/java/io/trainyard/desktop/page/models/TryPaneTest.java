@@ -139,6 +139,17 @@ class TryPaneTest {
   }
 
   @Test
+  void aModelOfPicturesAnswersATableOfPixels() throws Exception {
+    TryPane pane = ready(photos(), Language.ENGLISH);
+    Path table = Files.writeString(folder.resolve("test.csv"), "pixel0,pixel1\n0,255\n");
+    api.answersCsv = "pixel0,pixel1,prediction,probability,unfamiliar,notes\r\n0,255,cat,0.9,no,\r\n";
+
+    assertThat(after(pane, () -> pane.open(List.of(table)))).contains("A note about the file.");
+    TableView<?> rows = (TableView<?>) pane.lookup(".table-view");
+    assertThat(rows.getColumns().get(0).getCellData(0)).isEqualTo("cat");
+  }
+
+  @Test
   void saysWhatATableModelTakesWhenGivenAPicture() throws Exception {
     TryPane pane = ready(FakeModelApi.tableDetails("run"), Language.ENGLISH);
     Path picture = picture("cat-9.png");
