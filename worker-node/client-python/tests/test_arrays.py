@@ -140,6 +140,15 @@ def test_a_frame_takes_separate_labels_by_position():
         assert options == {"label": "kind"}
 
 
+def test_separate_labels_never_replace_another_column():
+    sales = pd.DataFrame({"sales": [1, 2]})
+
+    with arrays.packed(sales, {"label": sales.sales}) as (frame, _):
+        assert frame.equals(sales)
+    with pytest.raises(trainyard.TrainyardError, match='another column "sales"'):
+        arrays.packed(sales, {"label": sales.sales + 1}).__enter__()
+
+
 def test_a_photo_is_turned_upright(tmp_path):
     exif = Image.Exif()
     exif[0x0112] = 6

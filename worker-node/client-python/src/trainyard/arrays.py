@@ -47,7 +47,7 @@ def _pack(data: Any, labels: Any, name: str, file: Path) -> uploads.Data:
         frames.write(pd.DataFrame({"file": names, _LABEL: column}), file / "labels.csv")
         return file
     if isinstance(frame := frames.as_pandas(data), pd.DataFrame):
-        return frame.assign(**{name: _column(labels, len(frame))})
+        return _labelled(frame, labels, name)
     array = as_array(data)
     if array.ndim < 2:
         raise _refusal(
@@ -102,6 +102,14 @@ def _plain(labels: NDArray[Any]) -> NDArray[Any]:
     known = np.array(labels[~gaps].tolist())
     filled = np.where(gaps, np.nan if known.dtype.kind in "iuf" else "", labels.astype(object))
     return filled.astype(float if known.dtype.kind in "iuf" else str)
+
+
+def _labelled(frame: pd.DataFrame, labels: Any, name: str) -> pd.DataFrame:
+    labelled = frame.assign(**{name: _column(labels, len(frame))})
+    if name in frame and not frame[name].astype(object).equals(labelled[name].astype(object)):
+        sentence = f'The frame has another column "{name}". Rename it, or the labels.'
+        raise _refusal(sentence, "label")
+    return labelled
 
 
 def _column(given: Any, count: int) -> Any:

@@ -142,7 +142,8 @@ class TryPaneTest {
   void aModelOfPicturesAnswersATableOfPixels() throws Exception {
     TryPane pane = ready(photos(), Language.ENGLISH);
     Path table = Files.writeString(folder.resolve("test.csv"), "pixel0,pixel1\n0,255\n");
-    api.answersCsv = "pixel0,pixel1,prediction,probability,unfamiliar,notes\r\n0,255,cat,0.9,no,\r\n";
+    api.answersCsv =
+        "pixel0,pixel1,prediction,probability,unfamiliar,notes\r\n0,255,cat,0.9,no,\r\n";
 
     assertThat(after(pane, () -> pane.open(List.of(table)))).contains("A note about the file.");
     TableView<?> rows = (TableView<?>) pane.lookup(".table-view");

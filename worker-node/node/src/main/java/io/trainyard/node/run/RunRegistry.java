@@ -76,6 +76,8 @@ public record RunRegistry(
     }
     return runs.values().stream()
         .filter(other -> RunBlobIds.of(other).anyMatch(start.blobId()::equals))
+        // Another continuation of the same run may need that blob, too.
+        .filter(other -> !start.equals(other.submission().startFrom()))
         .flatMap(other -> Stream.ofNullable(other.result()))
         .map(result -> Objects.requireNonNullElse(result.bestEpoch(), result.epochs()))
         .findFirst();

@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.PictureColumns;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.ReadingOptions;
@@ -34,6 +35,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,15 @@ class ExportFormatTest {
     store("drawings", DatasetManifest.IMAGE_CLASSIFICATION, plain.with(KnownStyles.MNIST), null);
 
     assertThat(formatOf("animals", "drawings")).isEqualTo(6);
+  }
+
+  @Test
+  void picturesFromATableNeedFormat6() throws IOException {
+    PicturePreparation plain = new PicturePreparation(PicturePreparation.Fit.PAD);
+    PictureColumns columns = new PictureColumns("emotion", List.of("pixels"), 48, Map.of());
+    store("faces", DatasetManifest.IMAGE_CLASSIFICATION, plain.from(columns), null);
+
+    assertThat(formatOf("animals", "faces")).isEqualTo(6);
   }
 
   @Test
