@@ -9,8 +9,11 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 
 /** Trains each {@link ModelToRecord}, and writes an export and what the cluster says about it. */
@@ -24,21 +27,28 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
     // Versions get different data and names, because one cluster imports all recordings.
     Random random = new Random(version.hashCode());
     List<String> export = new ArrayList<>(List.of("export", "--with-datasets"));
-    List<String> lines = new ArrayList<>();
+    Map<ModelToRecord, String> runs = new EnumMap<>(ModelToRecord.class);
+    List<RecordedAnswer> recorded = new ArrayList<>();
     for (ModelToRecord model : ModelToRecord.values()) {
       String run = train(model, random);
-      export.add(run);
-      for (RecordedAnswer answer : answers(run, model.contentType(), model.newItems(random))) {
-        lines.add(Json.text(answer));
-      }
+      runs.put(model, run);
+      recorded.addAll(answers(run, model.contentType(), model.newItems(random)));
     }
     String again = trainOnCorrectedVersion(name(ModelToRecord.TEXTS));
-    export.add(again);
-    answers(again, "text/csv", ModelToRecord.TEXTS.newItems(random))
-        .forEach(answer -> lines.add(Json.text(answer)));
-    Files.write(Files.createDirectories(folder).resolve(ANSWERS), lines);
-    export.addAll(List.of("-o", folder.resolve(EXPORT).toString()));
+    recorded.addAll(answers(again, "text/csv", ModelToRecord.TEXTS.newItems(random)));
+    Path file = Files.createDirectories(folder).resolve(EXPORT);
+    export.addAll(runs.values());
+    export.addAll(List.of(again, "-o", file.toString()));
     succeed(export);
+    askAfterImport(Objects.requireNonNull(runs.get(ModelToRecord.TEXTS)), file, recorded);
+    Files.write(folder.resolve(ANSWERS), recorded.stream().map(Json::text).toList());
+  }
+
+  /** An export has no held-out answers, so an imported model has other figures at its threshold. */
+  private void askAfterImport(String run, Path export, List<RecordedAnswer> recorded) {
+    succeed(List.of("rm", run));
+    succeed(List.of("import", export.toString()));
+    recorded.replaceAll(answer -> answer.path().contains(run) ? answer.again(cluster) : answer);
   }
 
   private String name(ModelToRecord model) {

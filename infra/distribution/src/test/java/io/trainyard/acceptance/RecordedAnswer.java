@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,12 @@ record RecordedAnswer(
     HttpResponse<String> answer = cluster.send(request);
     assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(200);
     return new RecordedAnswer(path, contentType, body, TestCluster.json(answer));
+  }
+
+  /** The present answer to the same request, with the same fields. */
+  RecordedAnswer again(TestCluster cluster) {
+    return ask(cluster, path, contentType, body)
+        .only(answer.propertyStream().map(Map.Entry::getKey).toArray(String[]::new));
   }
 
   /** Keeps only these fields of the answer. */
