@@ -72,7 +72,7 @@ def parse() -> argparse.Namespace:
 def main() -> None:
     options = parse()
     names, figures, failed = [], [], []
-    for export in (one for one in public_exports.EXPORTS if one.name in options.sets):
+    for export in (export for export in public_exports.EXPORTS if export.name in options.sets):
         rows = public_exports.cells(export, options.files)
         for split in public_exports.splits(export, rows):
             others = peers(export, split, options.peers)

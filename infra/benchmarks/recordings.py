@@ -38,14 +38,14 @@ def stretched(recordings: Recordings, steps: int) -> Any:
     def channel(values: Any) -> Any:
         return numpy.interp(numpy.linspace(0, len(values) - 1, steps), range(len(values)), values)
 
-    return numpy.array([[channel(values) for values in one] for one in recordings.values])
+    return numpy.array([[channel(values) for values in item] for item in recordings.values])
 
 
 def peer_answers(training: Recordings, test: Recordings) -> list[str]:
     # Importing it takes long, and the times do not need it.
     from aeon.classification.convolution_based import MiniRocketClassifier
 
-    steps = max(one.shape[1] for one in training.values)
+    steps = max(item.shape[1] for item in training.values)
     model = MiniRocketClassifier(random_state=0)
     model.fit(stretched(training, steps), numpy.array(training.labels))
     return list(model.predict(stretched(test, steps)))

@@ -96,7 +96,7 @@ class Changes:
         rows, delimiter = edited.rows(table)
         for row in rows:
             name = row.get("file", "").replace("\\", "/")
-            file = next((one for one in (beside / name, Path(name)) if name and one.exists()), None)
+            file = next((path for path in (beside / name, Path(name)) if name and path.exists()), None)
             if file is None:
                 raise _refusal(f"The row {row} names no file that exists. Rows belong in `add`.")
             self._listed.add(file.resolve())
@@ -146,7 +146,7 @@ class Changes:
 
     def _send(self, route: str, body: str, onto_newest: bool) -> Json:
         parts: list[Any] = [("changes", ("changes.json", body))]
-        labels = {(one["part"], one["label"]) for one in self._additions}
+        labels = {(added["part"], added["label"]) for added in self._additions}
         for file, part in self._parts.items():
             name, content = uploads.as_part(file)
             # A file in the folder of its class is known by both, as in the first version.

@@ -128,7 +128,7 @@ class Cluster:
     def versions(self, dataset: str) -> pd.DataFrame:
         """The versions of a dataset and what has changed, newest first."""
         found = self._rest.get(path("datasets", dataset, "versions"))["datasets"]
-        return frames.of_records([{"version": {"number": 1}} | one for one in found])
+        return frames.of_records([{"version": {"number": 1}} | row for row in found])
 
     def run(self, name: str) -> Run:
         """The run with this id or name."""

@@ -233,6 +233,6 @@ def _beside(items: pd.DataFrame, answers: pd.DataFrame) -> pd.DataFrame:
     together.attrs = {**items.attrs, **answers.attrs}
     for name in answers.columns:
         numbered = (f"{name}_{number}" for number in range(2, len(together.columns) + 3))
-        free = next(one for one in (name, *numbered) if one not in together.columns)
+        free = next(key for key in (name, *numbered) if key not in together.columns)
         together[free] = answers[name].array
     return together

@@ -211,6 +211,6 @@ def _publish(rest: Rest, route: str) -> str:
 def _versions(rest: Rest, stem: str) -> tuple[str, str]:
     """The last of `photos`, `photos-2` and so on that is in use, and the name after it."""
     datasets = rest.get(path("datasets"))["datasets"]
-    taken = {name for one in datasets for name in (one["name"], *one.get("otherNames", ()))}
+    taken = {name for view in datasets for name in (view["name"], *view.get("otherNames", ()))}
     free = next(number for number in count(2) if f"{stem}-{number}" not in taken)
     return (stem if free == 2 else f"{stem}-{free - 1}"), f"{stem}-{free}"

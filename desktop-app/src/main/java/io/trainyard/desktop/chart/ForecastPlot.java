@@ -125,7 +125,7 @@ public final class ForecastPlot extends Region {
     setAccessibleText(
         shown.label(time)
             + values.stream()
-                .map(one -> ", " + one.name() + " " + one.value())
+                .map(reading -> ", " + reading.name() + " " + reading.value())
                 .collect(Collectors.joining()));
     double x = plot.pixel(new Point2D(place(shown, time), 0)).getX();
     cursor.setLayoutX(x);

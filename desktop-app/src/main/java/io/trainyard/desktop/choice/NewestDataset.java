@@ -16,10 +16,11 @@ public final class NewestDataset {
   public Optional<String> next(List<DatasetView> stored) {
     Optional<DatasetView> newest =
         stored.stream()
-            .filter(one -> !one.synthetic() && !one.hasName(TaskRequest.DEFAULT_DATASET))
+            .filter(
+                dataset -> !dataset.synthetic() && !dataset.hasName(TaskRequest.DEFAULT_DATASET))
             .max(Comparator.comparing(DatasetView::storedAt))
-            .filter(one -> !one.id().equals(proposed));
-    newest.ifPresent(one -> proposed = one.id());
+            .filter(dataset -> !dataset.id().equals(proposed));
+    newest.ifPresent(dataset -> proposed = dataset.id());
     return newest.map(DatasetView::name);
   }
 }

@@ -203,7 +203,10 @@ public final class LocalClusterControl {
     var unused = latest.await(LAUNCH_SECONDS, TimeUnit.SECONDS);
     return status()
         .filter(now -> now.wasStartedByThisProcess() && now.phase().isAlive() && !isJoined(now))
-        .filter(now -> now.services().stream().noneMatch(one -> one.kind() == ServiceKind.GATEWAY));
+        .filter(
+            now ->
+                now.services().stream()
+                    .noneMatch(service -> service.kind() == ServiceKind.GATEWAY));
   }
 
   /** Whether it only has workers for the cluster of another computer. */

@@ -57,7 +57,8 @@ public final class ServiceProblems {
     List<String> lost = cluster.lostWorkers();
     // Without any worker, the cluster reports a problem itself.
     if (!lost.isEmpty()
-        && cluster.problems().stream().noneMatch(one -> one.name().equals("workers"))) {
+        && cluster.problems().stream()
+            .noneMatch(dependency -> dependency.name().equals("workers"))) {
       all.add(
           new Entry(
               StatusTone.WARNING,

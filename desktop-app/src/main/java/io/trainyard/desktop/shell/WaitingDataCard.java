@@ -67,7 +67,8 @@ final class WaitingDataCard extends VBox {
         given.stream()
             .map(Path::toAbsolutePath)
             .flatMap(
-                one -> Files.isDirectory(one) ? Multipart.filesIn(one).stream() : Stream.of(one))
+                path ->
+                    Files.isDirectory(path) ? Multipart.filesIn(path).stream() : Stream.of(path))
             .toList();
     return new Found(
         files.stream()

@@ -38,9 +38,9 @@ public record HyperparameterTexts(Translations texts) {
   public String summary(Map<String, Object> values) {
     return HyperparameterCatalog.additional().stream()
         .flatMap(
-            one ->
-                Optional.ofNullable(values.get(one.key())).stream()
-                    .map(value -> label(one) + " " + value(value)))
+            definition ->
+                Optional.ofNullable(values.get(definition.key())).stream()
+                    .map(value -> label(definition) + " " + value(value)))
         .collect(Collectors.joining(" · "));
   }
 

@@ -93,7 +93,7 @@ public final class ReasonTexts {
     if (coded == null || coded.isEmpty()) {
       return sentence;
     }
-    List<String> known = coded.stream().flatMap(one -> text(texts, one).stream()).toList();
+    List<String> known = coded.stream().flatMap(reason -> text(texts, reason).stream()).toList();
     return known.size() < coded.size() ? sentence : String.join(" ", known);
   }
 

@@ -38,7 +38,8 @@ record ReasonValues(Translations texts) {
     List<Object> values = new ArrayList<>(reason.values());
     values.replaceAll(ReasonValues::shortened);
     if (!values.isEmpty() && ABOUT_SETTINGS.contains(reason.code())) {
-      HyperparameterCatalog.find(values.get(0).toString()).ifPresent(one -> name(one, values));
+      HyperparameterCatalog.find(values.get(0).toString())
+          .ifPresent(definition -> name(definition, values));
     } else if (!values.isEmpty() && WITH_NOTE.contains(reason.code())) {
       int last = values.size() - 1;
       values.set(last, texts.importNotes().ofFault(values.get(last).toString()));

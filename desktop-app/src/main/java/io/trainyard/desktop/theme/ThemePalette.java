@@ -71,6 +71,6 @@ public final class ThemePalette {
 
   /** The first index of a series that is not taken. One must be left. */
   public static int firstFree(Collection<Integer> taken) {
-    return IntStream.range(0, SERIES).filter(one -> !taken.contains(one)).min().orElseThrow();
+    return IntStream.range(0, SERIES).filter(colour -> !taken.contains(colour)).min().orElseThrow();
   }
 }

@@ -28,7 +28,7 @@ class LocalUseTest {
       int queued, int running, String search, String predictedFor, int uploads, LocalUse expected)
       throws IOException {
     ObjectNode searches = golden(Route.SEARCHES);
-    searches.path("searches").forEach(one -> ((ObjectNode) one).put("state", search));
+    searches.path("searches").forEach(stored -> ((ObjectNode) stored).put("state", search));
     String metrics =
         """
         # TYPE

@@ -45,11 +45,12 @@ class HyperparameterTextsTest {
   void readsEveryValueThatItWrites(Language language) {
     HyperparameterTexts texts = new HyperparameterTexts(new Translations(language));
     Random random = new Random(17);
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.all()) {
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
       for (int i = 0; i < 200; i++) {
-        Object value = randomValue(one.type(), random);
+        Object value = randomValue(definition.type(), random);
         String typed = value instanceof Boolean ? value.toString() : texts.value(value);
-        assertThat(HyperparameterTexts.parse(one, typed).map(Object.class::cast)).contains(value);
+        assertThat(HyperparameterTexts.parse(definition, typed).map(Object.class::cast))
+            .contains(value);
       }
     }
   }

@@ -167,13 +167,15 @@ public final class LocalClusterAccess implements ClusterAccess {
           .status().filter(LocalClusterStatus::isEmbedded).stream()
               .flatMap(status -> status.services().stream())
               .filter(
-                  one ->
-                      one.kind() == ServiceKind.WORKER && one.restarts() > 1 && one.why() != null)
+                  service ->
+                      service.kind() == ServiceKind.WORKER
+                          && service.restarts() > 1
+                          && service.why() != null)
               .findFirst()
               .map(
-                  one ->
+                  service ->
                       "The worker does not start: it %s. See %s, and `trainyard doctor`."
-                          .formatted(one.why(), folder.log(Service.named(one.name()))));
+                          .formatted(service.why(), folder.log(Service.named(service.name()))));
     } catch (IOException | LocalClusterException e) {
       // The follower of the run reports a cluster that does not answer.
       return Optional.empty();

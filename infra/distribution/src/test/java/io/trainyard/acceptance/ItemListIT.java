@@ -51,7 +51,7 @@ class ItemListIT {
   }
 
   private static List<Long> lines(ItemList page) {
-    return page.items().stream().map(one -> Objects.requireNonNull(one.item().line())).toList();
+    return page.items().stream().map(item -> Objects.requireNonNull(item.item().line())).toList();
   }
 
   @Test
@@ -98,7 +98,7 @@ class ItemListIT {
                       null);
               assertThat(CLIENT.datasets().listLabels(DATASET, filter, 0, ROWS).items())
                   .hasSize(cell.count())
-                  .allMatch(one -> one.item().label().equals(filter.label()));
+                  .allMatch(item -> item.item().label().equals(filter.label()));
             });
   }
 

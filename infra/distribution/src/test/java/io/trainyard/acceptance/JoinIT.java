@@ -110,9 +110,9 @@ class JoinIT {
   }
 
   private static String stateOf(String worker, Computer sharing) {
-    for (JsonNode one : workersOf(sharing)) {
-      if (one.get("workerId").asText().equals(worker)) {
-        return one.get("status").asText();
+    for (JsonNode candidate : workersOf(sharing)) {
+      if (candidate.get("workerId").asText().equals(worker)) {
+        return candidate.get("status").asText();
       }
     }
     return "";

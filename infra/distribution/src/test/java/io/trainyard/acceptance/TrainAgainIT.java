@@ -146,14 +146,14 @@ class TrainAgainIT {
     List<Correction> accepted =
         client.models().assessment(first.runId(), 50, 0).mistakes().items().stream()
             .map(
-                one ->
+                item ->
                     new Correction(
-                        one.place().split(),
-                        one.place().index(),
+                        item.place().split(),
+                        item.place().index(),
                         null,
                         null,
                         Correction.LABEL,
-                        one.predicted()))
+                        item.predicted()))
             .toList();
     VersionRequest request = new VersionRequest(accepted, null, null, null, null);
     client.datasets().addVersion("own-answers@1", request, List.of(), TransferProgress.NONE);

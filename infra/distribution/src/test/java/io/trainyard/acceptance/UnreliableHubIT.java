@@ -73,7 +73,9 @@ class UnreliableHubIT {
   }
 
   private static void assertPatient(List<UnreliableHub.Request> requests) {
-    assertThat(requests).hasSize(4).allMatch(one -> one.authorization().equals("Bearer " + TOKEN));
+    assertThat(requests)
+        .hasSize(4)
+        .allMatch(request -> request.authorization().equals("Bearer " + TOKEN));
     assertThat(Duration.ofNanos(requests.get(1).nanos() - requests.get(0).nanos()))
         .isGreaterThanOrEqualTo(Duration.ofSeconds(UnreliableHub.BUSY_SECONDS));
     assertThat(requests.get(3).position()).isGreaterThan(UnreliableHub.BYTES_BEFORE_THE_BREAK / 2);

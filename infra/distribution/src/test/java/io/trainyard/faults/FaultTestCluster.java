@@ -162,7 +162,8 @@ final class FaultTestCluster implements ObservedCluster {
    */
   void forgetEarlierExits() {
     if (isEmbedded()
-        && clusterProcesses.status().services().stream().anyMatch(one -> one.restarts() > 1)) {
+        && clusterProcesses.status().services().stream()
+            .anyMatch(service -> service.restarts() > 1)) {
       cluster.succeed("down");
       restart();
     }

@@ -51,7 +51,7 @@ public final class Additions {
         found.merge(
             file.toAbsolutePath().normalize(),
             added,
-            (one, again) -> one.label() == null ? again : one);
+            (first, again) -> first.label() == null ? again : first);
       }
     }
     return List.copyOf(found.values());

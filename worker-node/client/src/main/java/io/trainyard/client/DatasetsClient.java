@@ -163,7 +163,9 @@ public final class DatasetsClient {
     String folder = parent == null ? "" : String.valueOf(parent.getFileName());
     if (Files.isRegularFile(file)
         && changes.additions().stream()
-            .anyMatch(one -> Objects.equals(one.part(), part) && folder.equals(one.label()))) {
+            .anyMatch(
+                addition ->
+                    Objects.equals(addition.part(), part) && folder.equals(addition.label()))) {
       form.file("file", file, folder + "/" + file.getFileName());
     } else {
       addFileOrFolder(form, "file", file);

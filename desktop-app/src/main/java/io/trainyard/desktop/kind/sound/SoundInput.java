@@ -109,7 +109,8 @@ final class SoundInput implements ItemInput {
             BackgroundTask.unlisted(title, hear)
                 .onSuccess(
                     clip ->
-                        clip.ifPresentOrElse(one -> loaded(file, one), () -> answerWindows(file)))
+                        clip.ifPresentOrElse(
+                            heard -> loaded(file, heard), () -> answerWindows(file)))
                 .onFailure(failure -> say(FailureMessage.of(texts, failure).happened(), true)));
   }
 

@@ -114,7 +114,9 @@ public final class ChangeBar extends VBox {
         changed
             ? texts.get("change.unsaved", words.of(draft.summary()))
             : untrained
-                .map(one -> texts.get("change.untrained", one.versionNumber(), words.of(one)))
+                .map(
+                    version ->
+                        texts.get("change.untrained", version.versionNumber(), words.of(version)))
                 .orElse(texts.get("change.none")));
     undo.setDisable(!changes.canUndo());
     discard.setVisible(changed);

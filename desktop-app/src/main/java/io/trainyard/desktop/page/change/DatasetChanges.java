@@ -186,17 +186,21 @@ public final class DatasetChanges implements AutoCloseable {
 
   private void loaded(String asked, List<DatasetView> all, Runnable then) {
     lastLoaded = all;
-    Optional<DatasetView> shown = all.stream().filter(one -> one.id().equals(asked)).findFirst();
+    Optional<DatasetView> shown =
+        all.stream().filter(dataset -> dataset.id().equals(asked)).findFirst();
     Runnable rest =
         selection.guardAction(
             () -> {
-              limit.set(shown.flatMap(one -> ReasonTexts.of(context.texts(), allowed(one))));
+              limit.set(
+                  shown.flatMap(dataset -> ReasonTexts.of(context.texts(), allowed(dataset))));
               settle();
               then.run();
             });
     // A listener may open another version.
     versions.set(
-        shown.filter(one -> allowed(one).corrections()).map(one -> new Versions(one, all)));
+        shown
+            .filter(dataset -> allowed(dataset).corrections())
+            .map(dataset -> new Versions(dataset, all)));
     rest.run();
   }
 

@@ -39,7 +39,7 @@ public record Draft(
 
   public Draft with(List<Decision> more) {
     Map<String, Decision> all = new LinkedHashMap<>(decisions);
-    more.forEach(one -> all.put(one.subject().key(), one));
+    more.forEach(decision -> all.put(decision.subject().key(), decision));
     return new Draft(all, classes, unlabelled);
   }
 
@@ -61,7 +61,7 @@ public record Draft(
   Draft withoutFiles(List<Path> given) {
     Predicate<Path> among =
         file -> given.stream().map(Path::toAbsolutePath).anyMatch(file::startsWith);
-    return only(one -> one.subject().path().filter(among).isEmpty())
+    return only(decision -> decision.subject().path().filter(among).isEmpty())
         .withUnlabelled(unlabelled.stream().filter(file -> !among.test(Path.of(file))).toList());
   }
 
@@ -85,7 +85,7 @@ public record Draft(
     labels.stored().forEach(name -> names.put(name, rename.apply(nameOf(name))));
     names.entrySet().removeIf(name -> name.getKey().equals(name.getValue()));
     Map<String, Decision> all = new LinkedHashMap<>(decisions);
-    all.replaceAll((key, one) -> one.relabelled(label -> labels.map(label, rename)));
+    all.replaceAll((key, decision) -> decision.relabelled(label -> labels.map(label, rename)));
     return new Draft(all, names, unlabelled);
   }
 
@@ -94,17 +94,19 @@ public record Draft(
     Set<Path> files =
         decisions.values().stream()
             .filter(Decision::adds)
-            .flatMap(one -> one.subject().path().stream())
+            .flatMap(decision -> decision.subject().path().stream())
             .distinct()
             .limit(maxFiles)
             .collect(Collectors.toSet());
-    return only(one -> !one.adds() || one.subject().path().map(files::contains).orElse(true));
+    return only(
+        decision ->
+            !decision.adds() || decision.subject().path().map(files::contains).orElse(true));
   }
 
   /** What stays with this version after saving: changes to its items that were made meanwhile. */
   Draft staying(Draft sent) {
     return new Draft(
-        only(one -> one.subject().stored() && !sent.has(one)).decisions,
+        only(decision -> decision.subject().stored() && !sent.has(decision)).decisions,
         classes.equals(sent.classes) ? Map.of() : classes,
         List.of());
   }
@@ -116,9 +118,15 @@ public record Draft(
             Stream.concat(next.unlabelled.stream(), unlabelled.stream()).toList())
         .with(
             decisions.values().stream()
-                .map(one -> one.adds() && sent.has(one) ? one.with(Decision.Action.SAVED) : one)
+                .map(
+                    decision ->
+                        decision.adds() && sent.has(decision)
+                            ? decision.with(Decision.Action.SAVED)
+                            : decision)
                 .filter(
-                    one -> one.adds() || files.contains(Objects.toString(one.subject().file(), "")))
+                    decision ->
+                        decision.adds()
+                            || files.contains(Objects.toString(decision.subject().file(), "")))
                 .toList());
   }
 
@@ -129,7 +137,8 @@ public record Draft(
   /** Whether saving would make a version. */
   public boolean changesAnything() {
     return !classes.isEmpty()
-        || decisions.values().stream().anyMatch(one -> one.subject().stored() || one.adds());
+        || decisions.values().stream()
+            .anyMatch(decision -> decision.subject().stored() || decision.adds());
   }
 
   public boolean addsItems() {
@@ -150,7 +159,7 @@ public record Draft(
   private int countStored(Decision.Action action) {
     return (int)
         decisions.values().stream()
-            .filter(one -> one.subject().stored() && one.action() == action)
+            .filter(decision -> decision.subject().stored() && decision.action() == action)
             .count();
   }
 }

@@ -26,15 +26,16 @@ record DraftRequest(VersionRequest changes, List<Path> files) {
     Map<Path, Integer> parts = new LinkedHashMap<>();
     List<Correction> corrections = new ArrayList<>();
     List<Addition> additions = new ArrayList<>();
-    for (Decision one : draft.decisions().values()) {
-      Subject item = one.subject();
+    for (Decision decision : draft.decisions().values()) {
+      Subject item = decision.subject();
       if (item.stored()) {
         corrections.add(
-            new Correction(item.split(), item.index(), null, null, action(one), one.label()));
-      } else if (one.adds()) {
+            new Correction(
+                item.split(), item.index(), null, null, action(decision), decision.label()));
+      } else if (decision.adds()) {
         Integer part =
             item.path().map(file -> parts.computeIfAbsent(file, any -> parts.size())).orElse(null);
-        additions.add(new Addition(part, item.item(), item.cells(), null, one.label()));
+        additions.add(new Addition(part, item.item(), item.cells(), null, decision.label()));
       }
     }
     return new DraftRequest(

@@ -73,10 +73,10 @@ public final class ItemBrowser extends VBox {
         .setAll(List.of(Optional.empty(), Optional.of(Only.MISTAKES), Optional.of(Only.DOUBTFUL)));
     only.setConverter(
         new ChoiceNames<>(
-            one ->
+            choice ->
                 texts.get(
                     "change.items.only."
-                        + one.map(Only::name).orElse("ALL").toLowerCase(Locale.ROOT))));
+                        + choice.map(Only::name).orElse("ALL").toLowerCase(Locale.ROOT))));
     only.setAccessibleText(texts.get("change.items"));
     only.getStyleClass().add("items-only");
     label.setConverter(

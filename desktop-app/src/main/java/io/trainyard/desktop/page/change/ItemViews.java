@@ -53,7 +53,8 @@ record ItemViews(Translations texts) {
 
   private static Node framed(ListedItem item, double side) {
     StackPane frame =
-        new StackPane(item.drawing().stream().map(one -> one.apply(side)).toArray(Node[]::new));
+        new StackPane(
+            item.drawing().stream().map(drawing -> drawing.apply(side)).toArray(Node[]::new));
     frame.setMinSize(side, side);
     frame.setMaxSize(side, side);
     frame.getStyleClass().add("assessed-picture");
@@ -95,7 +96,8 @@ record ItemViews(Translations texts) {
             .filter(name -> !repeating.equals(List.of(name)))
             .map(name -> text(name, item -> item.cells().getOrDefault(name, ""), some))
             .collect(
-                Collectors.partitioningBy(one -> one.width() > LETTER_WIDTH * LETTERS_OF_LINE));
+                Collectors.partitioningBy(
+                    column -> column.width() > LETTER_WIDTH * LETTERS_OF_LINE));
     List<Column> all = new ArrayList<>(wide.getOrDefault(true, List.of()));
     if (some.stream().anyMatch(item -> item.review().subject().stored())) {
       all.add(text(texts.get("result.item.label"), this::label, some));

@@ -67,8 +67,8 @@ record LabelSet(List<String> stored, boolean tags) {
   List<String> names(Draft draft) {
     Stream<String> given =
         draft.decisions().values().stream()
-            .filter(one -> !numbers() && one.action() == Decision.Action.LABEL)
-            .flatMap(one -> Stream.ofNullable(one.label()))
+            .filter(decision -> !numbers() && decision.action() == Decision.Action.LABEL)
+            .flatMap(decision -> Stream.ofNullable(decision.label()))
             .flatMap(label -> parts(label).stream());
     return Stream.concat(stored.stream().map(draft::nameOf), given).distinct().toList();
   }

@@ -16,7 +16,7 @@ final class LabelTable {
   /** The decisions that belong into the table. */
   static List<Decision> rows(Draft draft) {
     return draft.decisions().values().stream()
-        .filter(one -> one.subject().file() != null && one.label() != null)
+        .filter(decision -> decision.subject().file() != null && decision.label() != null)
         .toList();
   }
 
@@ -24,8 +24,8 @@ final class LabelTable {
   static String of(Draft draft) {
     return rows(draft).stream()
         .map(
-            one ->
-                Stream.of(one.subject().file(), one.subject().item(), one.label())
+            decision ->
+                Stream.of(decision.subject().file(), decision.subject().item(), decision.label())
                     .map(cell -> Objects.requireNonNullElse(cell, ""))
                     .toList())
         .map(Csv::lineWithoutFormulas)

@@ -63,8 +63,12 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     Stream<String> best =
         answer.classes().stream()
             .limit(Proposals.TOP)
-            .filter(one -> one.probability() >= least)
-            .map(one -> one.label() + ": " + texts.formats().percent(one.probability()));
+            .filter(probability -> probability.probability() >= least)
+            .map(
+                probability ->
+                    probability.label()
+                        + ": "
+                        + texts.formats().percent(probability.probability()));
     boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
     return Stream.concat(
             best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))
@@ -101,7 +105,8 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
                 .onSuccess(
                     found ->
                         found.ifPresent(
-                            one -> frame.getChildren().add(one.square(context.texts(), side))))
+                            drawing ->
+                                frame.getChildren().add(drawing.square(context.texts(), side))))
                 .orLog("A new item is not drawn"));
     // It was only scrolled past.
     frame

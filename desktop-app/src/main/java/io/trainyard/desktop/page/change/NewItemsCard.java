@@ -90,13 +90,14 @@ public final class NewItemsCard extends VBox {
     FileButtons files = new FileButtons(texts, viewModel::add);
     Button file = files.file();
     Button folder = files.folder();
-    Stream.of(file, folder).forEach(one -> one.getStyleClass().add("small"));
-    Stream.of(file, folder).forEach(one -> one.disableProperty().bind(limit.visibleProperty()));
+    Stream.of(file, folder).forEach(button -> button.getStyleClass().add("small"));
+    Stream.of(file, folder)
+        .forEach(button -> button.disableProperty().bind(limit.visibleProperty()));
     FlowPane tools = new FlowPane(8, 6, file, folder, labelRest, saveLabels, clear, retry);
     Nodes.collapseIfHidden(
         limit, hint, progress, retry, labelRest, saveLabels, clear, list, invitation);
     HBox.setHgrow(meter, Priority.ALWAYS);
-    Stream.of(list, invitation).forEach(one -> setVgrow(one, Priority.ALWAYS));
+    Stream.of(list, invitation).forEach(part -> setVgrow(part, Priority.ALWAYS));
     getStyleClass().add("card");
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
     getChildren().addAll(tools, limit, hint, progress, list, invitation);

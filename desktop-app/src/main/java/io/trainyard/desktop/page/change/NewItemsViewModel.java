@@ -88,7 +88,9 @@ final class NewItemsViewModel {
       proposals.forget(again);
     }
     return draft
-        .only(one -> one.action() != Decision.Action.SAVED || !again.contains(one.subject()))
+        .only(
+            decision ->
+                decision.action() != Decision.Action.SAVED || !again.contains(decision.subject()))
         .with(labelled)
         .withUnlabelled(unlabelled);
   }
@@ -130,6 +132,7 @@ final class NewItemsViewModel {
 
   /** Takes all new items out of the draft. */
   void clear() {
-    changes.change(draft -> draft.only(one -> one.subject().stored()).withUnlabelled(List.of()));
+    changes.change(
+        draft -> draft.only(decision -> decision.subject().stored()).withUnlabelled(List.of()));
   }
 }

@@ -115,7 +115,7 @@ final class PagedItems implements ItemSource {
         from >= 0;
         from = chosen.nextSetBit(chosen.nextClearBit(from))) {
       listed(datasets().listLabels(dataset, filter, from, chosen.nextClearBit(from) - from))
-          .forEach(one -> all.add(one.review()));
+          .forEach(listed -> all.add(listed.review()));
     }
     return all;
   }

@@ -109,7 +109,7 @@ final class ProposedLabels {
     return content != null
         ? content.items().stream()
         : Stream.of(Path.of(file))
-            .filter(one -> !isTable(one))
+            .filter(path -> !isTable(path))
             .map(Subject::ofFile)
             .map(NewItem::of);
   }
@@ -131,7 +131,10 @@ final class ProposedLabels {
   }
 
   private static boolean isSaved(Draft draft, Subject item) {
-    return draft.on(item).filter(one -> one.action() == Decision.Action.SAVED).isPresent();
+    return draft
+        .on(item)
+        .filter(decision -> decision.action() == Decision.Action.SAVED)
+        .isPresent();
   }
 
   /** Asks the model about the files that it has not answered yet. */

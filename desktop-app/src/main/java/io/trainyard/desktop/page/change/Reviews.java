@@ -10,32 +10,35 @@ record Reviews(DatasetChanges changes, List<Review> all) {
   void accept() {
     decide(
         all.stream()
-            .filter(one -> one.decision().isEmpty())
-            .flatMap(one -> one.proposal().map(one::given).stream()));
+            .filter(review -> review.decision().isEmpty())
+            .flatMap(review -> review.proposal().map(review::given).stream()));
   }
 
   /** Of several items, it leaves out those with a decision. */
   void keep() {
     decide(
         all.stream()
-            .filter(one -> all.size() == 1 || one.decision().isEmpty())
+            .filter(review -> all.size() == 1 || review.decision().isEmpty())
             .map(Review::subject)
             .filter(Subject::stored)
-            .map(one -> Decision.of(one, Decision.Action.CONFIRM)));
+            .map(subject -> Decision.of(subject, Decision.Action.CONFIRM)));
   }
 
   void leaveOut() {
-    decide(all.stream().map(one -> Decision.of(one.subject(), Decision.Action.LEAVE_OUT)));
+    decide(all.stream().map(review -> Decision.of(review.subject(), Decision.Action.LEAVE_OUT)));
   }
 
   /** Changes all labels as the user has changed one: other tags of the items stay. */
   void relabel(String before, String after) {
     LabelSet labels = changes.labels();
-    decide(all.stream().map(one -> one.given(labels.changedAlike(one.current(), before, after))));
+    decide(
+        all.stream()
+            .map(review -> review.given(labels.changedAlike(review.current(), before, after))));
   }
 
   void takeBack() {
-    changes.change(draft -> draft.without(all.stream().map(one -> one.subject().key()).toList()));
+    changes.change(
+        draft -> draft.without(all.stream().map(review -> review.subject().key()).toList()));
   }
 
   private void decide(Stream<Decision> decisions) {

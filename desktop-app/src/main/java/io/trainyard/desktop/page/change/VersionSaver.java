@@ -98,9 +98,9 @@ final class VersionSaver {
   }
 
   private void checkRowsAreTheSame(Draft draft) throws IOException {
-    for (Decision one : draft.only(Decision::adds).decisions().values()) {
-      Long modified = one.subject().modified();
-      Path file = one.subject().path().orElse(null);
+    for (Decision decision : draft.only(Decision::adds).decisions().values()) {
+      Long modified = decision.subject().modified();
+      Path file = decision.subject().path().orElse(null);
       if (modified != null
           && file != null
           && Files.getLastModifiedTime(file).toMillis() != modified) {

@@ -123,7 +123,7 @@ final class CompareTable extends GridPane {
             .map(
                 value ->
                     known
-                        .flatMap(one -> one.type().fromText(value))
+                        .flatMap(definition -> definition.type().fromText(value))
                         .map(names::value)
                         .orElseGet(() -> named(setting.key(), value, cluster)))
             .toList());

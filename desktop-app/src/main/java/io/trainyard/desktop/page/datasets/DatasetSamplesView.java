@@ -46,19 +46,22 @@ final class DatasetSamplesView extends VBox {
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
       samples.forEach(
-          one -> tiles.getChildren().add(new VBox(tile(one), LabelFactory.caption(caption(one)))));
+          sample ->
+              tiles
+                  .getChildren()
+                  .add(new VBox(tile(sample), LabelFactory.caption(caption(sample)))));
       getChildren().setAll(tiles);
     } else {
       Map<String, List<ItemSample>> byClass =
           samples.stream().collect(Collectors.groupingBy(ItemSample::label));
       List<ClassCount> shown =
-          classes.stream().filter(one -> byClass.containsKey(one.name())).toList();
+          classes.stream().filter(count -> byClass.containsKey(count.name())).toList();
       getChildren()
           .setAll(
               shown.stream()
-                  .map(one -> row(one, byClass.getOrDefault(one.name(), List.of())))
+                  .map(count -> row(count, byClass.getOrDefault(count.name(), List.of())))
                   .toList());
-      showOthers(classes.stream().filter(one -> !byClass.containsKey(one.name())).toList());
+      showOthers(classes.stream().filter(count -> !byClass.containsKey(count.name())).toList());
     }
   }
 
@@ -77,7 +80,7 @@ final class DatasetSamplesView extends VBox {
     if (!classes.isEmpty()) {
       String names =
           classes.stream()
-              .map(one -> one.name() + " (" + texts.formats().integer(one.items()) + ")")
+              .map(count -> count.name() + " (" + texts.formats().integer(count.items()) + ")")
               .collect(Collectors.joining(", "));
       getChildren().add(LabelFactory.wrapped(texts.get("datasets.otherClasses", names), "muted"));
     }

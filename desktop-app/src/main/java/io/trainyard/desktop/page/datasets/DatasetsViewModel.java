@@ -126,7 +126,7 @@ public final class DatasetsViewModel {
     List<DatasetEntry> all = new ArrayList<>(failed);
     all.addAll(uploading);
     stored.storing().stream()
-        .filter(one -> !isListed(one.name()))
+        .filter(storing -> !isListed(storing.name()))
         .map(DatasetEntry.BeingStored::new)
         .forEach(all::add);
     stagedUploads.uploads().forEach(upload -> all.add(new DatasetEntry.Staged(upload)));
@@ -327,7 +327,9 @@ public final class DatasetsViewModel {
   void uploadGone(String uploadId) {
     stagedUploads =
         new UploadList(
-            stagedUploads.uploads().stream().filter(one -> !one.id().equals(uploadId)).toList());
+            stagedUploads.uploads().stream()
+                .filter(staged -> !staged.id().equals(uploadId))
+                .toList());
     reload();
   }
 

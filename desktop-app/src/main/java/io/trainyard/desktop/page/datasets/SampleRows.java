@@ -31,7 +31,7 @@ final class SampleRows {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("sample-rows");
     List<ItemSample> shown = samples.stream().limit(MAX_ROWS).toList();
-    List<Map<String, String>> rows = shown.stream().map(one -> cells(columns, one)).toList();
+    List<Map<String, String>> rows = shown.stream().map(sample -> cells(columns, sample)).toList();
 
     String predicted = labelColumn(shown, rows, label);
     addColumn(

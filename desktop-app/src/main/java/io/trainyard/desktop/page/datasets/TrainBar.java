@@ -69,7 +69,7 @@ final class TrainBar extends VBox {
             () -> whenSaved(TrainBar::nameInForm, context.navigation()::trainOn));
     other.setId("other-model");
     Stream.of(train, other)
-        .forEach(one -> one.disableProperty().bind(preview.saving().or(submitting)));
+        .forEach(button -> button.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
     Nodes.fillWidth(model);
     VBox sentences = new VBox(6, model, explanation(), reason);
@@ -151,7 +151,7 @@ final class TrainBar extends VBox {
     }
     EncoderView weights =
         Encoder.of(best.hyperparameters())
-            .map(one -> client.encoders().find(one.key()))
+            .map(encoder -> client.encoders().find(encoder.key()))
             .orElse(null);
     return Optional.of(
         new Answer(

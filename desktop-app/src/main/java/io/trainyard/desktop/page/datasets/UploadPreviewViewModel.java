@@ -278,7 +278,8 @@ public final class UploadPreviewViewModel {
       if (e.code() != ErrorCode.NAME_TAKEN) {
         throw e;
       }
-      Stream<String> taken = api.list().datasets().stream().flatMap(one -> one.allNames().stream());
+      Stream<String> taken =
+          api.list().datasets().stream().flatMap(dataset -> dataset.allNames().stream());
       return saveAs(now, RunNames.ofClone(wanted, taken));
     }
   }

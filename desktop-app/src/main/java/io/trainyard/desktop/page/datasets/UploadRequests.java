@@ -40,11 +40,11 @@ final class UploadRequests {
   }
 
   void changed(StagedUpload now) {
-    waiting.replaceAll(one -> one.isAbout(now) ? new Waiting(now, one.action()) : one);
+    waiting.replaceAll(entry -> entry.isAbout(now) ? new Waiting(now, entry.action()) : entry);
   }
 
   void giveUp(StagedUpload upload) {
-    waiting.removeIf(one -> one.isAbout(upload));
+    waiting.removeIf(entry -> entry.isAbout(upload));
   }
 
   /** Only for an action whose turn it is. */

@@ -114,7 +114,7 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
     double widest =
         pictures.stream()
             .limit(MEASURED)
-            .flatMap(one -> captions(one, texts))
+            .flatMap(picture -> captions(picture, texts))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .limit(LONGEST)
             .mapToDouble(caption -> LabelFactory.width(caption, font))

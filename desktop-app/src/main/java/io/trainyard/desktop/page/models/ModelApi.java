@@ -90,7 +90,10 @@ class ModelApi {
   private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
     try {
       return client.get().models().assessment(runId, 0, 0).current().classes().stream()
-          .map(one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
+          .map(
+              figures ->
+                  new ClassAccuracy(
+                      figures.name(), figures.items(), figures.correct(), figures.predicted()))
           .toList();
     } catch (TrainyardException e) {
       if (e.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {

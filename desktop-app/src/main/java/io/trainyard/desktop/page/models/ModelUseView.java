@@ -117,16 +117,18 @@ public final class ModelUseView extends ScrollPane {
     models =
         all.stream()
             .map(ModelRow::finished)
-            .sorted(Comparator.comparing(one -> !one.runId().equals(runId)))
+            .sorted(Comparator.comparing(model -> !model.runId().equals(runId)))
             .toList();
-    Optional<ModelRow> own = models.stream().filter(one -> one.runId().equals(runId)).findFirst();
+    Optional<ModelRow> own =
+        models.stream().filter(model -> model.runId().equals(runId)).findFirst();
     ofModel.setDisable(own.isEmpty());
     if (own.isEmpty()) {
       size.setText(texts.get("models.use.removed"));
     }
     labels
         .getChildren()
-        .setAll(own.stream().flatMap(one -> one.labels().stream()).map(this::removable).toList());
+        .setAll(
+            own.stream().flatMap(model -> model.labels().stream()).map(this::removable).toList());
     labels.getChildren().add(Buttons.of(Material2AL.ADD, texts.get("models.label"), this::label));
   }
 

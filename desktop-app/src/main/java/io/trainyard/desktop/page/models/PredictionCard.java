@@ -137,7 +137,7 @@ final class PredictionCard extends VBox {
     List<ClassAccuracy> classes =
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
     boolean tags =
-        prediction.details().get().filter(one -> one.label() instanceof TagSet).isPresent();
+        prediction.details().get().filter(details -> details.label() instanceof TagSet).isPresent();
     Estimate estimate = prediction.row().get().estimate();
     verdict.setText(
         tags || (estimate != null && estimate.rare() != null)

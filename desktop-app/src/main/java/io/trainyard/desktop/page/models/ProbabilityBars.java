@@ -44,7 +44,7 @@ final class ProbabilityBars extends GridPane {
     List<ClassProbability> classes = prediction.classes().stream().limit(maxClasses).toList();
     PredictedTags tags = prediction.tags();
     List<String> best = tags == null ? List.of(classes.get(0).label()) : tags.given();
-    show(mostProbable(classes), one -> best.contains(one.label()));
+    show(mostProbable(classes), probability -> best.contains(probability.label()));
   }
 
   /** Shows the accuracy of the classes that the model recognises worst. */
@@ -56,7 +56,7 @@ final class ProbabilityBars extends GridPane {
             .mapToObj(
                 i -> new ClassProbability(i, classes.get(i).name(), classes.get(i).accuracy()))
             .toList();
-    show(shown, one -> false);
+    show(shown, probability -> false);
   }
 
   private void show(List<ClassProbability> shown, Predicate<ClassProbability> best) {

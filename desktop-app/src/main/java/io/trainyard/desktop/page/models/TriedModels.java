@@ -51,7 +51,8 @@ final class TriedModels implements Questions {
     List<PredictionViewModel> next =
         rows.stream().skip(Math.max(0, rows.size() - MAX_MODELS)).map(this::updated).toList();
     if (!next.equals(models)) {
-      List<PredictionViewModel> added = next.stream().filter(one -> !models.contains(one)).toList();
+      List<PredictionViewModel> added =
+          next.stream().filter(model -> !models.contains(model)).toList();
       models.setAll(next);
       added.forEach(model -> model.loadDetails(this::detailsChanged));
       detailsChanged();

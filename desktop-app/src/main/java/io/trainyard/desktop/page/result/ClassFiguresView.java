@@ -59,9 +59,9 @@ final class ClassFiguresView extends BarList {
                 ClassFigures::recall, Comparator.nullsLast(Comparator.naturalOrder())))
         .limit(MAX_CLASSES)
         .forEach(
-            one -> {
-              add(one);
-              addSamples(one, samples);
+            figures -> {
+              add(figures);
+              addSamples(figures, samples);
             });
   }
 

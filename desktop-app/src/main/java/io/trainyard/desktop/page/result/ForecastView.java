@@ -101,7 +101,7 @@ final class ForecastView extends VBox {
             span ->
                 assessment
                     .series()
-                    .forEach(one -> figuresByName.put(one.name(), figures(one, span))));
+                    .forEach(series -> figuresByName.put(series.name(), figures(series, span))));
     series.getItems().setAll(charts);
     series.getSelectionModel().selectFirst();
     series.setVisible(charts.size() > 1);

@@ -88,7 +88,7 @@ final class ThresholdView extends HBox {
     classes = figures;
     points =
         next.points().stream()
-            .filter(one -> one.threshold() >= LEAST && one.threshold() <= 1 - LEAST)
+            .filter(point -> point.threshold() >= LEAST && point.threshold() <= 1 - LEAST)
             .toList();
     slider.setMax(points.size() - 1);
     curve = points.isEmpty() ? null : next;
@@ -98,7 +98,9 @@ final class ThresholdView extends HBox {
   private void showStored() {
     slider.setValue(
         (double)
-            points.stream().filter(one -> one.threshold() < viewModel.threshold().get()).count());
+            points.stream()
+                .filter(point -> point.threshold() < viewModel.threshold().get())
+                .count());
     update();
   }
 

@@ -130,7 +130,7 @@ final class VerdictCard extends VBox {
       button.setTooltip(
           new Tooltip(
               remedy.request().entrySet().stream()
-                  .map(one -> setting(one.getKey(), one.getValue()))
+                  .map(entry -> setting(entry.getKey(), entry.getValue()))
                   .collect(Collectors.joining("\n"))));
     }
     return button;

@@ -40,12 +40,12 @@ public record ComparisonCharts(Translations texts, String hint, LiveChart loss, 
         runs.isEmpty()
             ? ScoreTexts.usual(texts)
             : new ScoreTexts(texts, runs.get(0).run().scoreMetric());
-    loss.setSeries(runs.stream().map(one -> one.series(one.loss(), true)).toList());
+    loss.setSeries(runs.stream().map(curves -> curves.series(curves.loss(), true)).toList());
     score.configure(config(scores, hint));
     score.setSeries(
         runs.stream()
-            .filter(one -> one.run().scoreMetric() == scores.metric())
-            .map(one -> one.series(one.score(), false))
+            .filter(curves -> curves.run().scoreMetric() == scores.metric())
+            .map(curves -> curves.series(curves.score(), false))
             .toList());
   }
 

@@ -18,10 +18,11 @@ final class HyperparameterFacts {
     HyperparameterTexts texts = new HyperparameterTexts(language);
     Hyperparameters settings = run.hyperparameters();
     Map<String, String> facts = new LinkedHashMap<>();
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.all()) {
-      boolean always = one.group() == Group.BASIC || one == HyperparameterCatalog.OPTIMIZER;
-      if (always || settings.additional().containsKey(one.key())) {
-        facts.put(texts.label(one), texts.value(settings.get(one, run.model())));
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
+      boolean always =
+          definition.group() == Group.BASIC || definition == HyperparameterCatalog.OPTIMIZER;
+      if (always || settings.additional().containsKey(definition.key())) {
+        facts.put(texts.label(definition), texts.value(settings.get(definition, run.model())));
       }
     }
     // A newer cluster may have hyperparameters that this window does not know.

@@ -15,8 +15,8 @@ record RateChange(double from, double to) {
   static Optional<RateChange> undoable(RunView run) {
     List<Double> rates = new ArrayList<>(List.of(run.hyperparameters().learningRate()));
     run.steering().stream()
-        .filter(one -> one.key() == SteerKey.LEARNING_RATE)
-        .forEach(one -> undoOrAdd(rates, one.value()));
+        .filter(steering -> steering.key() == SteerKey.LEARNING_RATE)
+        .forEach(steering -> undoOrAdd(rates, steering.value()));
     return rates.size() > 1 && (!run.state().isTerminal() || hasDiverged(run))
         ? Optional.of(new RateChange(rates.get(rates.size() - 2), rates.get(rates.size() - 1)))
         : Optional.empty();

@@ -45,8 +45,10 @@ final class RateUndoBar extends HBox {
     LocalFormats formats = texts.formats();
     setVisible(change.isPresent());
     change.ifPresent(
-        one ->
-            text.setText(texts.get(key, formats.shortest(one.from()), formats.shortest(one.to()))));
+        rateChange ->
+            text.setText(
+                texts.get(
+                    key, formats.shortest(rateChange.from()), formats.shortest(rateChange.to()))));
   }
 
   /** A run that has diverged goes on from its best network. */

@@ -32,11 +32,11 @@ final class TrainCommandLine {
             .append(run.model().name().toLowerCase(Locale.ROOT))
             .append(" --dataset ")
             .append(run.datasetId() == null ? run.dataset() : run.datasetId());
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.all()) {
-      if (one.group() == Group.BASIC
-          || run.hyperparameters().additional().containsKey(one.key())
-          || dependsOnDataset(one, run)) {
-        command.append(option(one, run));
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
+      if (definition.group() == Group.BASIC
+          || run.hyperparameters().additional().containsKey(definition.key())
+          || dependsOnDataset(definition, run)) {
+        command.append(option(definition, run));
       }
     }
     return command.toString();

@@ -61,7 +61,7 @@ public record RunEntry(RunView run, @Nullable RunGroup group) {
   /** Whether the run has ended, or all runs of the group and the search itself. */
   public boolean hasEnded() {
     SearchView search = group == null ? null : group.search();
-    return runs().stream().allMatch(one -> one.state().isTerminal())
+    return runs().stream().allMatch(run -> run.state().isTerminal())
         && (search == null || search.endedAt() != null);
   }
 

@@ -82,6 +82,8 @@ final class RunGroupingMenu {
     List<RunGrouping> offered =
         new ArrayList<>(List.of(new RunGrouping.BySearch(), new RunGrouping.None()));
     settings.differing(runs.get()).stream().map(RunGrouping.BySetting::new).forEach(offered::add);
-    return offered.stream().map(one -> Buttons.menuItem(name(one), () -> choose(one))).toList();
+    return offered.stream()
+        .map(grouping -> Buttons.menuItem(name(grouping), () -> choose(grouping)))
+        .toList();
   }
 }

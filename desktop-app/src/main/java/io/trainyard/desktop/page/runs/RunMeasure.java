@@ -72,12 +72,12 @@ record RunMeasure(
             : results.stream().map(result -> result.testScore().metric()).distinct().sorted();
     Stream<RunMeasure> scores =
         metrics
-            .filter(one -> one != ScoreMetric.LOSS)
+            .filter(metric -> metric != ScoreMetric.LOSS)
             .map(
-                one ->
+                metric ->
                     shared
-                        ? ofScore(texts, one)
-                        : ofTest(new ScoreTexts(texts, one), result -> tested(result, one)));
+                        ? ofScore(texts, metric)
+                        : ofTest(new ScoreTexts(texts, metric), result -> tested(result, metric)));
     return Stream.concat(scores, common(texts)).toList();
   }
 

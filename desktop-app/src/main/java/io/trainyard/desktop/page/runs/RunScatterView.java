@@ -97,7 +97,7 @@ final class RunScatterView extends VBox {
 
   private static @Nullable String usual(List<RunSetting> settings) {
     return settings.stream()
-        .filter(one -> one.id().equals(HyperparameterCatalog.LEARNING_RATE.key()))
+        .filter(setting -> setting.id().equals(HyperparameterCatalog.LEARNING_RATE.key()))
         .findFirst()
         .or(() -> settings.stream().findFirst())
         .map(RunSetting::label)
@@ -106,12 +106,14 @@ final class RunScatterView extends VBox {
 
   private void draw() {
     Optional<RunSetting> x =
-        differing.stream().filter(one -> one.label().equals(setting.getValue())).findFirst();
+        differing.stream()
+            .filter(runSetting -> runSetting.label().equals(setting.getValue()))
+            .findFirst();
     int y = Math.max(0, measure.getSelectionModel().getSelectedIndex());
     ChartItems next =
         runs.isEmpty()
             ? ChartItems.NONE
-            : x.map(one -> items(one, measures.get(y))).orElse(ChartItems.NONE);
+            : x.map(setting -> items(setting, measures.get(y))).orElse(ChartItems.NONE);
     if (!next.equals(shown)) {
       shown = next;
       chart.show(next);

@@ -28,9 +28,13 @@ final class RunSettings {
             texts.get("runs.column.dataset"),
             run -> datasets.get().of(run),
             Object::toString));
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.all()) {
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
       settings.add(
-          new RunSetting(one.key(), names.label(one), run -> valueOf(one, run), names::value));
+          new RunSetting(
+              definition.key(),
+              names.label(definition),
+              run -> valueOf(definition, run),
+              names::value));
     }
     this.all = List.copyOf(settings);
   }

@@ -239,7 +239,7 @@ final class NewSearchForm extends ScrollPane {
   private String modelKind() {
     ModelOption chosen = form.model().get();
     return chosen.pretrained()
-        ? form.encoder().map(one -> RunTexts.model(chosen.type(), one.key())).orElse("")
+        ? form.encoder().map(encoder -> RunTexts.model(chosen.type(), encoder.key())).orElse("")
         : chosen.type().label(texts.locale());
   }
 

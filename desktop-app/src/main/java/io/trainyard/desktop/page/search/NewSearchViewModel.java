@@ -226,7 +226,7 @@ final class NewSearchViewModel {
     varied.forEach(row -> space.put(row.key(), row.values().get().strip()));
     String typedName = name.get().isBlank() ? null : name.get().strip();
     Map<String, Object> common = new LinkedHashMap<>();
-    encoder().ifPresent(one -> common.put(HyperparameterCatalog.ENCODER.key(), one.key()));
+    encoder().ifPresent(encoder -> common.put(HyperparameterCatalog.ENCODER.key(), encoder.key()));
     if (TabularRecipe.isUsedBy(suitable.defaultsOf(model.get()))
         && free().contains(HyperparameterCatalog.RECIPE)) {
       common.put(HyperparameterCatalog.RECIPE.key(), TabularRecipe.NAME);
@@ -268,7 +268,8 @@ final class NewSearchViewModel {
   }
 
   private Optional<String> detail() {
-    return Optional.ofNullable(problem.get()).map(one -> FailureMessage.happened(texts, one));
+    return Optional.ofNullable(problem.get())
+        .map(failure -> FailureMessage.happened(texts, failure));
   }
 
   /** The field that the problem names, if the form has it. */

@@ -49,7 +49,7 @@ final class RowColumns {
     TableColumn<Row<T>, T> column =
         number(scores.get("validation"), width, data -> 0, data -> scores.value(score.apply(data)));
     column.setComparator(
-        (one, other) -> Score.BEST_FIRST.compare(score.apply(other), score.apply(one)));
+        (first, other) -> Score.BEST_FIRST.compare(score.apply(other), score.apply(first)));
     return column;
   }
 

@@ -36,7 +36,8 @@ record SearchOutlook(
   /** If every trial learned to its end, but no longer than the limit. */
   Optional<Duration> time() {
     Optional<Duration> limit = Optional.ofNullable(search.minutes()).map(Duration::ofMinutes);
-    Optional<Duration> all = trial().or(() -> expected).map(one -> one.multipliedBy(rounds()));
+    Optional<Duration> all =
+        trial().or(() -> expected).map(duration -> duration.multipliedBy(rounds()));
     return Stream.concat(all.stream(), limit.stream()).min(Comparator.naturalOrder());
   }
 

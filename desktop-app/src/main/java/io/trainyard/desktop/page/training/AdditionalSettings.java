@@ -101,9 +101,10 @@ final class AdditionalSettings {
   /** The hyperparameters that the model type has and the dataset allows. */
   List<HyperparameterDefinition<?>> offered(ModelOption model) {
     return HyperparameterCatalog.additional().stream()
-        .filter(one -> model.has(one) && suitsDataset(one))
-        .filter(one -> one != HyperparameterCatalog.FINE_TUNE || canFineTune)
-        .filter(one -> one != HyperparameterCatalog.GRADIENT || samplesGradient(model))
+        .filter(definition -> model.has(definition) && suitsDataset(definition))
+        .filter(definition -> definition != HyperparameterCatalog.FINE_TUNE || canFineTune)
+        .filter(
+            definition -> definition != HyperparameterCatalog.GRADIENT || samplesGradient(model))
         .toList();
   }
 
@@ -170,17 +171,19 @@ final class AdditionalSettings {
   }
 
   Optional<Fault> firstError(ModelOption model) {
-    return offered(model).stream().flatMap(one -> error(one, model).stream()).findFirst();
+    return offered(model).stream()
+        .flatMap(definition -> error(definition, model).stream())
+        .findFirst();
   }
 
   /** The values that differ from the defaults of the model type or of the dataset. */
   Map<String, Object> request(ModelOption model) {
     Map<String, Object> values = new TreeMap<>();
-    for (HyperparameterDefinition<?> one : offered(model)) {
-      Object value = value(one, model);
-      if (!one.defaultOf(model.type()).equals(Optional.of(value))
-          || !usual(one, model).equals(value)) {
-        values.put(one.key(), value);
+    for (HyperparameterDefinition<?> definition : offered(model)) {
+      Object value = value(definition, model);
+      if (!definition.defaultOf(model.type()).equals(Optional.of(value))
+          || !usual(definition, model).equals(value)) {
+        values.put(definition.key(), value);
       }
     }
     return values;
@@ -189,8 +192,10 @@ final class AdditionalSettings {
   /** The values that the user has changed. */
   Map<String, Object> changed(ModelOption model) {
     return offered(model).stream()
-        .filter(one -> !value(one, model).equals(usual(one, model)))
-        .collect(Collectors.toMap(HyperparameterDefinition::key, one -> value(one, model)));
+        .filter(definition -> !value(definition, model).equals(usual(definition, model)))
+        .collect(
+            Collectors.toMap(
+                HyperparameterDefinition::key, definition -> value(definition, model)));
   }
 
   /** Replaces the input by these values, by key; the others get their defaults. */
@@ -201,11 +206,11 @@ final class AdditionalSettings {
 
   /** Enters these values, by key, and keeps the rest of the input. */
   void set(Map<String, Object> values, ModelOption model) {
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.additional()) {
-      Object value = values.get(one.key());
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
+      Object value = values.get(definition.key());
       if (value != null) {
-        boolean usual = model.has(one) && value.equals(usual(one, model));
-        typed(one, model).set(usual ? "" : textOf(value));
+        boolean usual = model.has(definition) && value.equals(usual(definition, model));
+        typed(definition, model).set(usual ? "" : textOf(value));
       }
     }
   }

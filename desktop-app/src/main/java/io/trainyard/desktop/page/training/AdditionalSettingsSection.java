@@ -92,7 +92,8 @@ final class AdditionalSettingsSection extends VBox {
   /** Shows the fields for a model type and the chosen dataset, and what is wrong with them. */
   void refresh(ModelOption model) {
     List<HyperparameterDefinition<?>> offered = settings.offered(model);
-    List<?> defaults = offered.stream().map(one -> settings.usual(one, model)).toList();
+    List<?> defaults =
+        offered.stream().map(definition -> settings.usual(definition, model)).toList();
     if (!model.equals(shownFor) || !offered.equals(shown) || !defaults.equals(shownDefaults)) {
       shownDefaults = defaults;
       shown = offered;
@@ -110,8 +111,8 @@ final class AdditionalSettingsSection extends VBox {
 
   private String faults(ModelOption model) {
     return shown.stream()
-        .filter(one -> settings.error(one, model).isPresent())
-        .map(one -> texts.label(one) + " " + settings.typed(one, model).get())
+        .filter(definition -> settings.error(definition, model).isPresent())
+        .map(definition -> texts.label(definition) + " " + settings.typed(definition, model).get())
         .collect(Collectors.joining(" · "));
   }
 
@@ -121,8 +122,8 @@ final class AdditionalSettingsSection extends VBox {
     for (Group group : Group.values()) {
       List<HyperparameterField> members =
           shown.stream()
-              .filter(one -> one.group() == group)
-              .map(one -> new HyperparameterField(one, model, settings, texts))
+              .filter(definition -> definition.group() == group)
+              .map(definition -> new HyperparameterField(definition, model, settings, texts))
               .toList();
       if (!members.isEmpty()) {
         fields.addAll(members);

@@ -44,14 +44,15 @@ final class CloneRequestBuilder {
       Hyperparameters old, ModelType model, TaskRequest request) {
     Map<String, Object> inherited = old.additionalFor(model);
     Map<String, Object> changed = new TreeMap<>();
-    for (HyperparameterDefinition<?> one : HyperparameterCatalog.additional()) {
-      one.defaultOf(model)
+    for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
+      definition
+          .defaultOf(model)
           .ifPresent(
               usual -> {
-                Object before = inherited.getOrDefault(one.key(), usual);
-                Object after = request.additional().getOrDefault(one.key(), usual);
+                Object before = inherited.getOrDefault(definition.key(), usual);
+                Object after = request.additional().getOrDefault(definition.key(), usual);
                 if (!after.equals(before)) {
-                  changed.put(one.key(), after);
+                  changed.put(definition.key(), after);
                 }
               });
     }

@@ -221,7 +221,7 @@ final class NetworkDiagram {
   /** Writes all numbers or, if there is too little space, none; the card lists them, too. */
   private static void write(Group group, List<Caption> captions) {
     if (captions.stream().allMatch(Caption::fits)) {
-      captions.forEach(one -> text(group, one.x(), one.width(), 84, one.number()));
+      captions.forEach(caption -> text(group, caption.x(), caption.width(), 84, caption.number()));
     }
   }
 

@@ -177,7 +177,8 @@ final class NewTrainingViewModel {
   List<ModelOption> racers() {
     return ModelOption.all().stream()
         .filter(this::canLearn)
-        .filter(one -> !one.pretrained() || isRecommended(one) || one.equals(model.get()))
+        .filter(
+            option -> !option.pretrained() || isRecommended(option) || option.equals(model.get()))
         .toList();
   }
 
@@ -192,7 +193,8 @@ final class NewTrainingViewModel {
         parentEncoder()
             .filter(encoders()::contains)
             .or(() -> Encoder.of(options.defaultsOf(option)))
-            .map(one -> Map.<String, Object>of(HyperparameterCatalog.ENCODER.key(), one.key()))
+            .map(
+                chosen -> Map.<String, Object>of(HyperparameterCatalog.ENCODER.key(), chosen.key()))
             .orElse(Map.of());
     return new Hyperparameters(
         usual.epochs(), usual.batchSize(), usual.learningRate(), usual.seed(), encoder);

@@ -38,11 +38,11 @@ record TrainingOutlook(
     }
     encoder()
         .ifPresent(
-            one ->
+            encoder ->
                 steps.add(
                     texts.get(
-                        one.forecasts() ? "training.will.forecast" : "training.will.encode",
-                        one.key())));
+                        encoder.forecasts() ? "training.will.forecast" : "training.will.encode",
+                        encoder.key())));
     if (fineTunes()) {
       steps.add(texts.get("training.will.fineTune"));
     }

@@ -117,7 +117,9 @@ class ItemBrowserTest {
     press(KeyCode.END, false);
 
     assertThat(own.texts()).contains("99999.png").doesNotContain("0.png");
-    assertThat(own.master.requests()).filteredOn(one -> one.endsWith(ITEMS)).hasSizeLessThan(5);
+    assertThat(own.master.requests())
+        .filteredOn(request -> request.endsWith(ITEMS))
+        .hasSizeLessThan(5);
   }
 
   @Test
@@ -127,7 +129,7 @@ class ItemBrowserTest {
     press(KeyCode.NUMPAD2, false);
 
     assertThat(decisions()).hasSize(5000).containsKey("training:4999");
-    assertThat(decisions().values()).allMatch(one -> "b".equals(one.label()));
+    assertThat(decisions().values()).allMatch(decision -> "b".equals(decision.label()));
     act(own.changes::undo);
     assertThat(decisions()).isEmpty();
   }
@@ -139,7 +141,7 @@ class ItemBrowserTest {
 
     assertThat(decisions()).isEmpty();
     assertThat(own.window.notifications())
-        .extracting(one -> one.title())
+        .extracting(notification -> notification.title())
         .containsExactly("Select at most 10,000 items");
   }
 
@@ -210,7 +212,7 @@ class ItemBrowserTest {
         () ->
             browser.getChildren().stream()
                 .filter(Button.class::isInstance)
-                .forEach(one -> ((Button) one).fire()));
+                .forEach(node -> ((Button) node).fire()));
 
     assertThat(own.texts()).contains("99999.png").doesNotContain("It broke.");
   }

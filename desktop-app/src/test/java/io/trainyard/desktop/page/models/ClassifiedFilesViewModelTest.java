@@ -36,7 +36,7 @@ class ClassifiedFilesViewModelTest {
   }
 
   private List<String> names() {
-    return pictures.pictures().stream().map(one -> "" + one.file().getFileName()).toList();
+    return pictures.pictures().stream().map(picture -> "" + picture.file().getFileName()).toList();
   }
 
   @Test

@@ -47,8 +47,8 @@ class ModelUseViewTest {
                 window.tasks().doAll();
                 models.clear();
                 view.getContent().lookupAll(".button").stream()
-                    .filter(one -> "Remove label production".equals(one.getAccessibleText()))
-                    .forEach(one -> ((Button) one).fire());
+                    .filter(node -> "Remove label production".equals(node.getAccessibleText()))
+                    .forEach(node -> ((Button) node).fire());
                 window.tasks().doAll();
                 return view.getContent().lookupAll(".label").stream()
                     .map(label -> ((Label) label).getText())

@@ -45,7 +45,9 @@ public final class CompareCommand extends ClusterCommand {
                     .filter(setting -> setting.key() == Setting.Key.DATASET)
                     .flatMap(setting -> setting.values().stream()));
     if (!json) {
-      comparison.rankings().forEach(one -> terminal.printWrapped(verdict(one, comparison), 0));
+      comparison
+          .rankings()
+          .forEach(ranking -> terminal.printWrapped(verdict(ranking, comparison), 0));
     }
     terminal.printResult(
         json, comparison, new ComparisonText(comparison, datasets).lines(terminal.style()));
@@ -66,11 +68,14 @@ public final class CompareCommand extends ClusterCommand {
   /** Runs can share a name. */
   private static String name(Ranking.Place run, Comparison comparison) {
     return comparison.outcomes().stream()
-        .filter(one -> one.runId().equals(run.runId()))
-        .flatMap(one -> Stream.ofNullable(one.name()))
+        .filter(outcome -> outcome.runId().equals(run.runId()))
+        .flatMap(outcome -> Stream.ofNullable(outcome.name()))
         .filter(
             name ->
-                comparison.outcomes().stream().filter(one -> name.equals(one.name())).count() == 1)
+                comparison.outcomes().stream()
+                        .filter(outcome -> name.equals(outcome.name()))
+                        .count()
+                    == 1)
         .map(Words::printable)
         .findFirst()
         .orElse(run.runId());

@@ -70,7 +70,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
           o ->
               ranking
                   .find(o.runId())
-                  .map(one -> ScoreText.withInterval(one.estimate()))
+                  .map(place -> ScoreText.withInterval(place.estimate()))
                   .orElse(NONE));
     }
   }

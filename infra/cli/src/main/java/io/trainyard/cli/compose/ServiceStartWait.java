@@ -36,7 +36,10 @@ final class ServiceStartWait {
     try {
       return Optional.of(docker.list())
           .filter(
-              all -> all.stream().noneMatch(one -> one.state() == ComposeContainer.State.STARTING));
+              all ->
+                  all.stream()
+                      .noneMatch(
+                          container -> container.state() == ComposeContainer.State.STARTING));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -47,7 +50,8 @@ final class ServiceStartWait {
 
   /** Names the containers that do not work; empty if all do. */
   static Optional<String> problem(List<ComposeContainer> containers) {
-    List<ComposeContainer> failed = containers.stream().filter(one -> !one.isReady()).toList();
+    List<ComposeContainer> failed =
+        containers.stream().filter(container -> !container.isReady()).toList();
     if (failed.isEmpty()) {
       return Optional.empty();
     }

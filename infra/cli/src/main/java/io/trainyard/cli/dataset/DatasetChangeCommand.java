@@ -82,7 +82,7 @@ public final class DatasetChangeCommand extends ClusterCommand {
   private void checkPlaces(DatasetView base, VersionRequest request) {
     if (base.version() != null
         && base.name().equals(dataset)
-        && request.corrections().stream().anyMatch(one -> one.index() != null)) {
+        && request.corrections().stream().anyMatch(correction -> correction.index() != null)) {
       throw new UsageException(
           "An index belongs to one version. Name the version that the table was made for, such as %s."
               .formatted(base.versionName()));

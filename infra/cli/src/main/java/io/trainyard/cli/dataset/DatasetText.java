@@ -63,7 +63,7 @@ public final class DatasetText {
             .map(count -> QuantityFormat.count(count.getValue()) + " " + count.getKey());
     Stream<String> renamed =
         changes.classes().entrySet().stream()
-            .map(one -> one.getKey() + " is now " + one.getValue());
+            .map(entry -> entry.getKey() + " is now " + entry.getValue());
     return Stream.concat(counts, renamed).collect(Collectors.joining(", "))
         + (changes.note() == null ? "" : " (" + changes.note() + ")");
   }

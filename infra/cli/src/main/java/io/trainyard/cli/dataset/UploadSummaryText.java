@@ -106,8 +106,8 @@ final class UploadSummaryText {
   private String classes() {
     String column =
         preview.tableColumns().stream()
-            .filter(one -> one.use() == ColumnUse.CLASS)
-            .map(one -> " in " + one.name())
+            .filter(candidate -> candidate.use() == ColumnUse.CLASS)
+            .map(candidate -> " in " + candidate.name())
             .collect(Collectors.joining());
     List<ClassCount> balance = preview.balance();
     return balance.size()

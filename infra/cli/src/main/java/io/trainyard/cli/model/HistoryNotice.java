@@ -11,7 +11,9 @@ public final class HistoryNotice {
 
   /** Prints one line on standard error if any of the models is a forecast. */
   public static void print(TerminalOutput terminal, Stream<ModelView> models) {
-    if (models.map(ModelView::estimate).anyMatch(one -> one != null && one.span() != null)) {
+    if (models
+        .map(ModelView::estimate)
+        .anyMatch(estimate -> estimate != null && estimate.span() != null)) {
       terminal.notice(Sentences.PLAIN.get("model.containsHistory"));
     }
   }

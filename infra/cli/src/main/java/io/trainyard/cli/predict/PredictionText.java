@@ -55,8 +55,10 @@ final class PredictionText implements PredictionView {
             : prediction.classes().stream()
                 .limit(tags == null ? top : Math.max(top, tags.given().size()))
                 .map(
-                    one ->
-                        Words.safe(one.label()) + " " + QuantityFormat.percent(one.probability()))
+                    probability ->
+                        Words.safe(probability.label())
+                            + " "
+                            + QuantityFormat.percent(probability.probability()))
                 .collect(Collectors.joining(", "));
     if (tags != null) {
       answer =

@@ -91,7 +91,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
     List<String> never =
         assessment.classes().stream()
-            .filter(one -> one.items() > 0 && one.predicted() == 0)
+            .filter(figures -> figures.items() > 0 && figures.predicted() == 0)
             .map(ClassFigures::name)
             .toList();
     if (!never.isEmpty() && estimate.rare() == null) {
@@ -101,7 +101,9 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   }
 
   private List<Finding> findings(boolean leading) {
-    return assessment.findings().stream().filter(one -> one.leadsTheVerdict() == leading).toList();
+    return assessment.findings().stream()
+        .filter(finding -> finding.leadsTheVerdict() == leading)
+        .toList();
   }
 
   private void nextSteps() {
@@ -175,12 +177,13 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       return;
     }
     List<SeriesScore> worst = all.stream().limit(MOST_CLASSES).toList();
-    boolean amounts = worst.stream().anyMatch(one -> one.total() != null || one.share() != null);
+    boolean amounts =
+        worst.stream().anyMatch(series -> series.total() != null || series.share() != null);
     int columns = amounts ? 5 : 3;
     List<String> titles = List.of("~SERIES", ">OFF BY", ">REPEATING", ">SHARE", ">COMING TOTAL");
     Table table = new Table(titles.subList(0, columns).toArray(String[]::new));
-    for (SeriesScore one : worst) {
-      table.row(words.cells(one).subList(0, columns).toArray(String[]::new));
+    for (SeriesScore series : worst) {
+      table.row(words.cells(series).subList(0, columns).toArray(String[]::new));
     }
     String which =
         worst.size() < all.size()
@@ -192,28 +195,28 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   private static List<ClassFigures> weakest(List<ClassFigures> classes) {
     return classes.stream()
-        .filter(one -> one.items() > 0)
-        .sorted(Comparator.comparingDouble(one -> (double) one.correct() / one.items()))
+        .filter(figures -> figures.items() > 0)
+        .sorted(Comparator.comparingDouble(figures -> (double) figures.correct() / figures.items()))
         .limit(MOST_CLASSES)
         .toList();
   }
 
   private void table(String title, List<ClassFigures> classes) {
     long largest = classes.stream().mapToLong(ClassFigures::items).max().orElse(0);
-    boolean tags = classes.stream().anyMatch(one -> one.threshold() != null);
+    boolean tags = classes.stream().anyMatch(figures -> figures.threshold() != null);
     Table table =
         tags
             ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">CONFIDENCE", ">THRESHOLD")
             : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
-    for (ClassFigures one : classes) {
+    for (ClassFigures figures : classes) {
       List<String> cells =
           List.of(
-              one.name(),
-              QuantityFormat.count(one.items()),
-              percent(one.precision(), largest),
-              percent(one.recall(), largest),
-              percent(one.sureness(), largest),
-              percent(one.threshold(), 100));
+              figures.name(),
+              QuantityFormat.count(figures.items()),
+              percent(figures.precision(), largest),
+              percent(figures.recall(), largest),
+              percent(figures.sureness(), largest),
+              percent(figures.threshold(), 100));
       table.row(cells.subList(0, tags ? cells.size() : 4).toArray(String[]::new));
     }
     sentence(title);
@@ -231,9 +234,9 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   private void columns() {
     List<String> columns =
         assessment.importance().stream()
-            .filter(one -> one.loss() > one.noise())
+            .filter(column -> column.loss() > column.noise())
             .limit(MOST_COLUMNS)
-            .map(one -> Words.printable(one.column()))
+            .map(column -> Words.printable(column.column()))
             .toList();
     if (!columns.isEmpty()) {
       output.printSentence("Columns that matter most: " + String.join(", ", columns) + ".");

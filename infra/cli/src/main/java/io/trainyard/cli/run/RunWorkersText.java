@@ -63,6 +63,6 @@ public final class RunWorkersText {
   public static Optional<String> computers(RunResult result) {
     return result.computers().stream()
         .map(work -> work.computer() + " " + ComputerWorkText.PLAIN.of(work) + ".")
-        .reduce((one, next) -> one + " " + next);
+        .reduce((text, next) -> text + " " + next);
   }
 }

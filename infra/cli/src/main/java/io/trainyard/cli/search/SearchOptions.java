@@ -89,13 +89,14 @@ final class SearchOptions {
 
   private Map<String, String> space() {
     Map<String, String> space = new LinkedHashMap<>();
-    for (String one : varied) {
-      int sign = one.indexOf('=');
+    for (String option : varied) {
+      int sign = option.indexOf('=');
       if (sign < 1) {
-        throw new UsageException("--set must be KEY=VALUES, not \"" + Words.printable(one) + "\".");
+        throw new UsageException(
+            "--set must be KEY=VALUES, not \"" + Words.printable(option) + "\".");
       }
-      String key = one.substring(0, sign);
-      if (space.put(key, one.substring(sign + 1)) != null) {
+      String key = option.substring(0, sign);
+      if (space.put(key, option.substring(sign + 1)) != null) {
         throw new UsageException(Words.printable(key) + " is given twice.");
       }
     }

@@ -48,7 +48,9 @@ public final class HyperparameterOptions {
       @Nullable Integer priority) {
     Map<String, Object> additional = new LinkedHashMap<>();
     HyperparameterCatalog.additional()
-        .forEach(one -> given(one).ifPresent(value -> additional.put(one.key(), value)));
+        .forEach(
+            definition ->
+                given(definition).ifPresent(value -> additional.put(definition.key(), value)));
     return new TaskRequest(
         dataset,
         given(HyperparameterCatalog.EPOCHS).map(Math::toIntExact).orElse(null),

@@ -81,7 +81,8 @@ public final class ExportCommand extends ClusterCommand {
     }
     HistoryNotice.print(
         terminal,
-        client.models().list().models().stream().filter(one -> index.runs().contains(one.runId())));
+        client.models().list().models().stream()
+            .filter(model -> index.runs().contains(model.runId())));
     return ExitCode.OK;
   }
 

@@ -45,18 +45,18 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
   }
 
   public boolean hasData(Topology topology) {
-    return withData().stream().anyMatch(one -> one.name().equals(topology.name()));
+    return withData().stream().anyMatch(candidate -> candidate.name().equals(topology.name()));
   }
 
   /** A move that is committed counts as complete. */
   private List<Topology> withData() {
     Optional<MoveCommit> move = MoveCommit.pending(home);
     return Topology.withOwnData().stream()
-        .filter(one -> move.isEmpty() || !move.get().from().equals(one.name()))
+        .filter(candidate -> move.isEmpty() || !move.get().from().equals(candidate.name()))
         .filter(
-            one ->
-                LocalClusterFolder.of(home, one).hasData()
-                    || move.filter(known -> known.to().equals(one.name())).isPresent())
+            candidate ->
+                LocalClusterFolder.of(home, candidate).hasData()
+                    || move.filter(known -> known.to().equals(candidate.name())).isPresent())
         .toList();
   }
 
@@ -82,11 +82,11 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
       return new StartPlan(this, wanted, null, List.of());
     }
     List<Topology> others = new ArrayList<>(withData());
-    boolean hasData = others.removeIf(one -> one.name().equals(wanted.name()));
+    boolean hasData = others.removeIf(candidate -> candidate.name().equals(wanted.name()));
     Optional<Topology> source =
         others.stream()
-            .filter(one -> !hasData && wanted.masters() > 0)
-            .filter(one -> one.isEmbedded() != wanted.isEmbedded())
+            .filter(candidate -> !hasData && wanted.masters() > 0)
+            .filter(candidate -> candidate.isEmbedded() != wanted.isEmbedded())
             .findFirst();
     source.ifPresent(others::remove);
     Stream<String> notes = others.stream().map(other -> note(wanted, other));

@@ -84,7 +84,8 @@ final class ClusterMembers {
         .filter(
             name ->
                 !name.equals(host)
-                    && content.computers().stream().noneMatch(one -> one.name().equals(name)))
+                    && content.computers().stream()
+                        .noneMatch(computer -> computer.name().equals(name)))
         .findFirst()
         .orElseThrow();
   }
@@ -97,7 +98,8 @@ final class ClusterMembers {
   private Invitation valid(String invitation) {
     String hash = Secrets.hash(invitation);
     return content.invitations().stream()
-        .filter(one -> one.secretHash().equals(hash) && one.until().isAfter(clock.instant()))
+        .filter(
+            issued -> issued.secretHash().equals(hash) && issued.until().isAfter(clock.instant()))
         .findFirst()
         .orElseThrow(
             () ->
@@ -120,7 +122,9 @@ final class ClusterMembers {
     save(
         new Content(
             content.invitations(),
-            content.computers().stream().filter(one -> !one.name().equals(name)).toList()));
+            content.computers().stream()
+                .filter(computer -> !computer.name().equals(name))
+                .toList()));
   }
 
   /** Without the file, the cluster is no longer shared, and this process is about to end. */

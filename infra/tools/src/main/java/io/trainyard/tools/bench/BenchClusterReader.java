@@ -48,7 +48,7 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
     ClusterView view = client.cluster().view();
     return waitsForWork(view)
         ? 1
-        : view.workers().stream().filter(one -> one.isUp() && one.freeSlots() > 0).count();
+        : view.workers().stream().filter(worker -> worker.isUp() && worker.freeSlots() > 0).count();
   }
 
   /** The embedded mode starts its worker for the next run. */

@@ -32,8 +32,8 @@ class SseParserTest {
 
     SseParser slow = new SseParser("");
     List<SseEvent> pieces = new ArrayList<>();
-    for (byte one : text.getBytes(UTF_8)) {
-      slow.feed(ByteBuffer.wrap(new byte[] {one}), pieces::add);
+    for (byte next : text.getBytes(UTF_8)) {
+      slow.feed(ByteBuffer.wrap(new byte[] {next}), pieces::add);
     }
 
     assertThat(whole)

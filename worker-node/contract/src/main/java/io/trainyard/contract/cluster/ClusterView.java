@@ -32,7 +32,9 @@ public record ClusterView(
   /** Heartbeats travel through Kafka: without it, a silent worker may be well. */
   public boolean knowsWorkers() {
     return health.dependencies().stream()
-        .noneMatch(one -> one.name().equals("kafka") && one.status() == Health.State.DOWN);
+        .noneMatch(
+            dependency ->
+                dependency.name().equals("kafka") && dependency.status() == Health.State.DOWN);
   }
 
   /** The ids of the workers that are known to be lost. */
@@ -46,8 +48,8 @@ public record ClusterView(
   /** The checks that have found a problem, except what only follows from another one. */
   public List<Health.Dependency> problems() {
     return health.dependencies().stream()
-        .filter(one -> one.status() != Health.State.UP)
-        .filter(one -> knowsWorkers() || !one.name().equals("workers"))
+        .filter(dependency -> dependency.status() != Health.State.UP)
+        .filter(dependency -> knowsWorkers() || !dependency.name().equals("workers"))
         .toList();
   }
 }

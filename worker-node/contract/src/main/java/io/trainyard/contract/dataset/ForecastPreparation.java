@@ -41,7 +41,7 @@ public record ForecastPreparation(
     if (horizon < 1
         || horizon > MAX_HORIZON
         || history.isEmpty()
-        || history.stream().anyMatch(one -> one.inputs().size() != source.inputs().size())
+        || history.stream().anyMatch(series -> series.inputs().size() != source.inputs().size())
         || (blend != null && blend.margins().size() != horizon)) {
       throw new IllegalArgumentException("the parts of the forecast do not fit each other");
     }

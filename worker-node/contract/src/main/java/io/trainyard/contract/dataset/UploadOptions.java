@@ -349,7 +349,7 @@ public record UploadOptions(
       String field, Map<String, String> fields, E[] choices) {
     String text = fields.get(field);
     List<String> words =
-        Arrays.stream(choices).map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+        Arrays.stream(choices).map(choice -> choice.name().toLowerCase(Locale.ROOT)).toList();
     if (text != null && !words.contains(text)) {
       throw refused(field, text, Words.all(words, "or"));
     }

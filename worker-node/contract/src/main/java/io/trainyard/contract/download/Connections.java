@@ -43,8 +43,8 @@ final class Connections {
       request.header("Range", "bytes=" + position + "-");
     }
     token
-        .filter(one -> one.maySendTo(address, proxy.isPresent()))
-        .ifPresent(one -> request.header("Authorization", "Bearer " + one.secret()));
+        .filter(secret -> secret.maySendTo(address, proxy.isPresent()))
+        .ifPresent(secret -> request.header("Authorization", "Bearer " + secret.secret()));
     proxy
         .flatMap(HttpProxy::authorization)
         .ifPresent(login -> request.header("Proxy-Authorization", login));

@@ -31,7 +31,7 @@ public record EncoderList(
   }
 
   private static List<EncoderView> taking(List<EncoderView> all, Set<Encoder.Input> inputs) {
-    return all.stream().filter(one -> inputs.contains(one.input())).toList();
+    return all.stream().filter(encoder -> inputs.contains(encoder.input())).toList();
   }
 
   public List<EncoderView> all() {

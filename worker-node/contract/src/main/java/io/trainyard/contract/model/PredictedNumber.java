@@ -16,6 +16,8 @@ public record PredictedNumber(double value, double low, double high) {
   public List<String> cells() {
     double shared = Math.log10(Math.abs(value) / (high - low));
     int digits = (int) Math.min(MAX_DIGITS, DIGITS_OF_RANGE + (shared > 0 ? Math.ceil(shared) : 0));
-    return DoubleStream.of(value, low, high).mapToObj(one -> Words.number(one, digits)).toList();
+    return DoubleStream.of(value, low, high)
+        .mapToObj(number -> Words.number(number, digits))
+        .toList();
   }
 }

@@ -40,7 +40,7 @@ public record ClassAccuracy(String name, long items, long correct, long predicte
    */
   public static List<ClassAccuracy> lowest(List<ClassAccuracy> classes, int limit) {
     return classes.stream()
-        .filter(one -> one.items() > 0)
+        .filter(accuracy -> accuracy.items() > 0)
         .sorted(
             Comparator.comparingDouble(ClassAccuracy::accuracy)
                 .thenComparing(Comparator.comparingLong(ClassAccuracy::items).reversed()))

@@ -14,7 +14,7 @@ public record Score(ScoreMetric metric, double value) {
       Comparator.nullsLast(
           Comparator.comparing(Score::metric)
               .thenComparing(
-                  (one, other) -> one.metric.bestFirst().compare(one.value, other.value)));
+                  (first, other) -> first.metric.bestFirst().compare(first.value, other.value)));
 
   /** The score in a released field for the accuracy that may be null. */
   public static @Nullable Score ofAccuracy(@Nullable Double accuracy) {

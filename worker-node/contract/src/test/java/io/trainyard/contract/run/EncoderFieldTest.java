@@ -40,7 +40,7 @@ class EncoderFieldTest {
     EncoderList list =
         new EncoderList(
             Stream.of(Encoder.values())
-                .map(one -> EncoderView.of(one, EncoderView.State.MISSING, 0, null))
+                .map(encoder -> EncoderView.of(encoder, EncoderView.State.MISSING, 0, null))
                 .toList());
 
     assertThat(Json.text(list.encoders())).contains("TEXTS").doesNotContain("SERIES", "SOUNDS");

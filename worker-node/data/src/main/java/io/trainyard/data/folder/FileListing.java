@@ -58,11 +58,11 @@ final class FileListing {
     int most = found.values().stream().mapToInt(Map::size).max().orElse(0);
     this.naming =
         found.keySet().stream()
-            .filter(one -> Shares.isMost(matches(one), most))
+            .filter(naming -> Shares.isMost(matches(naming), most))
             .min(
-                Comparator.comparing((Naming one) -> !one.withEnding())
+                Comparator.comparing((Naming naming) -> !naming.withEnding())
                     .thenComparing(Naming::form)
-                    .thenComparing(one -> -matches(one)))
+                    .thenComparing(naming -> -matches(naming)))
             .orElse(null);
     Map<String, Integer> listed = found.getOrDefault(naming, Map.of());
     this.reach = new TableReach(path, listed.keySet(), files);
@@ -88,7 +88,7 @@ final class FileListing {
         if (files.find(name).isPresent()) {
           found
               .computeIfAbsent(
-                  new Naming(column, form, !cell.endsWith(name)), one -> new HashMap<>())
+                  new Naming(column, form, !cell.endsWith(name)), naming -> new HashMap<>())
               .merge(name, 1, Integer::sum);
         }
       }
@@ -157,7 +157,7 @@ final class FileListing {
   /** All but that of the names. */
   List<TagSurvey> columns() {
     return columns.stream()
-        .filter(one -> naming == null || !one.equals(columns.get(naming.column())))
+        .filter(column -> naming == null || !column.equals(columns.get(naming.column())))
         .toList();
   }
 
@@ -197,18 +197,18 @@ final class FileListing {
   /** For a table that lists none of the files, with a cell that seems meant to. */
   Optional<CodedReason> mismatch(FileNames files, boolean wanted) {
     Comparator<TagSurvey> likely =
-        Comparator.comparing((TagSurvey one) -> hasEnding(first(one)))
-            .thenComparing(one -> one.cells().size());
+        Comparator.comparing((TagSurvey column) -> hasEnding(first(column)))
+            .thenComparing(column -> column.cells().size());
     return columns.stream()
         .max(likely)
-        .filter(one -> naming == null && (wanted || hasEnding(first(one))))
+        .filter(column -> naming == null && (wanted || hasEnding(first(column))))
         .map(
-            one ->
+            column ->
                 CodedReason.of(
                     ReasonCode.NAMES_UNMATCHED,
                     path.toString(),
-                    Words.printable(one.column()),
-                    Words.printable(first(one)),
+                    Words.printable(column.column()),
+                    Words.printable(first(column)),
                     files.example()));
   }
 

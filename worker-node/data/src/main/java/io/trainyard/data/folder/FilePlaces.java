@@ -111,7 +111,7 @@ final class FilePlaces {
         .filter(any -> kind.mayHaveBoxes())
         .map(file -> ImportNote.BOXES_NOT_LEARNED.sentence(file.toString()))
         .ifPresent(doubts::add);
-    tables.ofFiles().stream().flatMap(one -> offer(one).stream()).limit(1).forEach(doubts::add);
+    tables.ofFiles().stream().flatMap(table -> offer(table).stream()).limit(1).forEach(doubts::add);
   }
 
   /** The files of a test need no labels. */
@@ -213,7 +213,8 @@ final class FilePlaces {
     String asked = choice.column();
     Optional<CodedReason> mismatch =
         tables.stream()
-            .flatMap(one -> one.mismatch(files, asked != null && one.find(asked) >= 0).stream())
+            .flatMap(
+                table -> table.mismatch(files, asked != null && table.find(asked) >= 0).stream())
             .findFirst();
     if (mismatch.isPresent() && tables.stream().noneMatch(FileListing::listsFiles)) {
       return TrainyardException.of(ErrorCode.INVALID_DATASET, mismatch.get());

@@ -35,7 +35,7 @@ record LabelColumns(FileListing table, LabelChoice choice) {
   List<TagSurvey> find(boolean needed) {
     String named = choice.column();
     if (named != null) {
-      return first(table.columns(), one -> one.column().equalsIgnoreCase(named.strip()))
+      return first(table.columns(), column -> column.column().equalsIgnoreCase(named.strip()))
           .map(List::of)
           .orElseGet(() -> FlagColumns.named(named, table.columns()));
     }
@@ -51,7 +51,7 @@ record LabelColumns(FileListing table, LabelChoice choice) {
     List<String> numbers = table.rows().numberColumns();
     List<TagSurvey> quantities =
         possible.stream()
-            .filter(one -> !hasGroups(one, needed) && numbers.contains(one.column()))
+            .filter(column -> !hasGroups(column, needed) && numbers.contains(column.column()))
             .toList();
     if (choice.kind() == LabelKind.NUMBER) {
       return number(quantities);
@@ -59,7 +59,10 @@ record LabelColumns(FileListing table, LabelChoice choice) {
     List<TagSurvey> flags = needed ? FlagColumns.among(possible) : List.of();
     return classes(needed)
         .or(() -> first(quantities, only -> quantities.size() == 1))
-        .or(() -> first(possible, one -> needed && one.hasUsualName() && one.looksLikeTags()))
+        .or(
+            () ->
+                first(
+                    possible, column -> needed && column.hasUsualName() && column.looksLikeTags()))
         .map(List::of)
         .orElse(flags);
   }
@@ -69,11 +72,11 @@ record LabelColumns(FileListing table, LabelChoice choice) {
     List<String> header = table.rows().columns();
     boolean anyName = !table.listsObjects() || choice.kind() != null;
     return table.columns().stream()
-        .filter(one -> !LabelStudioColumns.isOwn(one.column(), header))
-        .filter(one -> !(one.column().equals("id") && LabelStudioColumns.isExport(header)))
-        .filter(one -> !BoxColumns.hasRegions(one))
-        .filter(one -> !(table.hasBoxes() && BoxColumns.isCoordinate(one.column())))
-        .filter(one -> anyName || CLASS_COLUMNS.contains(plain(one.column())))
+        .filter(column -> !LabelStudioColumns.isOwn(column.column(), header))
+        .filter(column -> !(column.column().equals("id") && LabelStudioColumns.isExport(header)))
+        .filter(column -> !BoxColumns.hasRegions(column))
+        .filter(column -> !(table.hasBoxes() && BoxColumns.isCoordinate(column.column())))
+        .filter(column -> anyName || CLASS_COLUMNS.contains(plain(column.column())))
         .toList();
   }
 
@@ -107,15 +110,19 @@ record LabelColumns(FileListing table, LabelChoice choice) {
     List<TagSurvey> few =
         candidates().stream()
             .filter(
-                one -> one.cells().size() > 1 && one.cells().size() <= ClassNumbering.MAX_CLASSES)
+                column ->
+                    column.cells().size() > 1
+                        && column.cells().size() <= ClassNumbering.MAX_CLASSES)
             .toList();
     // Label Studio repeats what was imported with the files, such as their titles or lengths.
     List<TagSurvey> fitting =
         few.size() > 1 && LabelStudioColumns.isExport(table.rows().columns())
-            ? few.stream().filter(one -> !Shares.isMost(one.cells().size(), table.size())).toList()
+            ? few.stream()
+                .filter(column -> !Shares.isMost(column.cells().size(), table.size()))
+                .toList()
             : few;
     return CLASS_COLUMNS.stream()
-        .flatMap(name -> first(few, one -> plain(one.column()).equals(name)).stream())
+        .flatMap(name -> first(few, column -> plain(column.column()).equals(name)).stream())
         .findFirst()
         .or(() -> first(fitting, only -> fitting.size() == 1 && !hasGroups(only, needed)));
   }

@@ -98,8 +98,9 @@ final class LabelTable {
     List<FileListing> others =
         tables.stream()
             .filter(
-                one ->
-                    !one.hasBoxes() && (choice.column() == null || one.find(choice.column()) >= 0))
+                table ->
+                    !table.hasBoxes()
+                        && (choice.column() == null || table.find(choice.column()) >= 0))
             .toList();
     Optional<LabelTable> read = read(others, kind, choice, files, needed);
     if (read.isEmpty() && (needed || files.folderClasses().findAny().isEmpty())) {
@@ -141,11 +142,11 @@ final class LabelTable {
   private boolean hasLabels(FileListing table) {
     return table.columns().stream()
         .anyMatch(
-            one ->
-                !BoxColumns.hasRegions(one)
+            column ->
+                !BoxColumns.hasRegions(column)
                     && (flags
-                        ? hasColumn(one.column())
-                        : one.column().equalsIgnoreCase(column().column())));
+                        ? hasColumn(column.column())
+                        : column.column().equalsIgnoreCase(column().column())));
   }
 
   /** The table of a test may have the columns of the labels, but empty or with one value. */
@@ -239,7 +240,8 @@ final class LabelTable {
   List<String> notes() {
     String name = Words.some(columns.stream().map(TagSurvey::column).toList(), 3);
     String tables =
-        Words.some(labels.tables().stream().map(one -> one.path().toString()).toList(), MAX_NAMED);
+        Words.some(
+            labels.tables().stream().map(table -> table.path().toString()).toList(), MAX_NAMED);
     if (tags.isPresent() || numbers) {
       return List.of(
           (numbers ? ImportNote.NUMBERS_FROM_TABLE : ImportNote.TAGS_FROM_TABLE)
@@ -261,7 +263,7 @@ final class LabelTable {
   }
 
   boolean hasColumn(String name) {
-    return columns.stream().anyMatch(one -> one.column().equals(name));
+    return columns.stream().anyMatch(column -> column.column().equals(name));
   }
 
   Optional<TagLabel> tagLabel() {

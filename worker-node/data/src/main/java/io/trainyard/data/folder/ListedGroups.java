@@ -58,7 +58,7 @@ record ListedGroups(
           tables,
           files,
           ids != null && grouped ? ids.column() : null,
-          Optional.ofNullable(ids).map(one -> one.warning(grouped, one.column())));
+          Optional.ofNullable(ids).map(repeated -> repeated.warning(grouped, repeated.column())));
     }
     String column = UploadOptions.NO_GROUP.equals(asked) ? null : asked;
     if (column != null && !test && tables.stream().allMatch(table -> table.find(column) < 0)) {
@@ -93,20 +93,20 @@ record ListedGroups(
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
     table.columns().stream()
         .filter(
-            one ->
-                one.cells().size() >= FEWEST_IDS
-                    && (labels == null || !labels.hasColumn(one.column()))
-                    && !one.hasMarks()
-                    && mayHaveIds(one, table))
-        .sorted(Comparator.comparing(one -> IdName.of(one.column())))
+            column ->
+                column.cells().size() >= FEWEST_IDS
+                    && (labels == null || !labels.hasColumn(column.column()))
+                    && !column.hasMarks()
+                    && mayHaveIds(column, table))
+        .sorted(Comparator.comparing(column -> IdName.of(column.column())))
         .limit(MAX_CANDIDATES)
         .forEach(
-            one ->
+            column ->
                 candidates.put(
-                    table.find(one.column()),
+                    table.find(column.column()),
                     new RepeatedIds(
-                        one.column(),
-                        one.cells().size() > ClassNumbering.MAX_CLASSES,
+                        column.column(),
+                        column.cells().size() > ClassNumbering.MAX_CLASSES,
                         numbers,
                         table.size(),
                         FEWEST_IDS)));

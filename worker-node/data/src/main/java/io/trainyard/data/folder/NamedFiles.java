@@ -46,7 +46,9 @@ final class NamedFiles {
         .stream()
             .reduce(
                 (first, later) ->
-                    split.filter(one -> liesIn(later, one)).isPresent() ? later : first);
+                    split.filter(candidate -> liesIn(later, candidate)).isPresent()
+                        ? later
+                        : first);
   }
 
   private static boolean liesIn(ArchivePath file, Split split) {

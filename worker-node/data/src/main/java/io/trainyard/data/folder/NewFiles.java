@@ -167,7 +167,8 @@ public final class NewFiles {
       // Saved answers list the files, too.
       List<FileListing> all =
           tables.ofFiles().stream()
-              .filter(one -> one.find("prediction") < 0 && !EdgeImpulseLabels.isIndex(one.path()))
+              .filter(
+                  table -> table.find("prediction") < 0 && !EdgeImpulseLabels.isIndex(table.path()))
               .toList();
       List<String> unread = tables.unread().note().stream().toList();
       if (!all.isEmpty()) {

@@ -77,15 +77,15 @@ public final class ClosedTimes {
   /** See {@link SeriesReading#closed}. The series must still have their gaps. */
   static List<Integer> find(List<Series> all, TimeStep step) {
     int week = week(step);
-    if (week == 0 || all.stream().allMatch(one -> one.length() < FEWEST_WEEKS * week)) {
+    if (week == 0 || all.stream().allMatch(series -> series.length() < FEWEST_WEEKS * week)) {
       return List.of();
     }
     long[] times = new long[week];
     long[] values = new long[week];
-    for (Series one : all) {
-      for (long time = one.first(); time < one.end(); time++) {
+    for (Series series : all) {
+      for (long time = series.first(); time < series.end(); time++) {
         times[Math.floorMod(time, week)]++;
-        values[Math.floorMod(time, week)] += Float.isNaN(one.valueAt(time)) ? 0 : 1;
+        values[Math.floorMod(time, week)] += Float.isNaN(series.valueAt(time)) ? 0 : 1;
       }
     }
     // A few Sundays of the year may be open.

@@ -26,7 +26,7 @@ public record EndedSeries(long end, int late, boolean zeros) {
   }
 
   List<Series> current(List<Series> all) {
-    return all.stream().filter(one -> !hasEnded(one)).toList();
+    return all.stream().filter(series -> !hasEnded(series)).toList();
   }
 
   /** If hardly any series end together, each has a period of its own, and none has ended. */
@@ -35,7 +35,7 @@ public record EndedSeries(long end, int late, boolean zeros) {
     boolean zeros = reading.missing() == Missing.ZERO;
     long end = ends[zeros ? ends.length - 1 : ends.length * 4 / 5];
     int late = Math.max(3, Math.min(horizon, Horizons.usual(step, Integer.MAX_VALUE)));
-    long together = LongStream.of(ends).filter(one -> Math.abs(one - end) < late).count();
+    long together = LongStream.of(ends).filter(other -> Math.abs(other - end) < late).count();
     boolean commonEnd = zeros || Shares.reaches(together, ends.length, 20);
     return new EndedSeries(end, commonEnd ? late : Integer.MAX_VALUE, zeros);
   }

@@ -76,7 +76,8 @@ public record ForecastColumns(
         reading.combine() == Combine.COUNT
             ? null
             : label(head, options.label(), time, times, others, countable);
-    List<TableColumn> words = others.stream().filter(one -> one.use() != ColumnUse.NUMBER).toList();
+    List<TableColumn> words =
+        others.stream().filter(column -> column.use() != ColumnUse.NUMBER).toList();
     // Where each series has one row at a time, a name such as visitor_no means a quantity.
     if (label == null
         && countable
@@ -103,7 +104,11 @@ public record ForecastColumns(
       }
     }
     double[] times =
-        found.build().filter(one -> Math.abs(one) < Observations.LATEST).sorted().toArray();
+        found
+            .build()
+            .filter(candidate -> Math.abs(candidate) < Observations.LATEST)
+            .sorted()
+            .toArray();
 
     if (times.length == 0 || TimeCells.isPlainNumber(times[times.length - 1])) {
       return false;

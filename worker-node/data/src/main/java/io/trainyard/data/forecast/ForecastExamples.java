@@ -54,9 +54,9 @@ final class ForecastExamples implements IndexedItems {
     List<Series> all =
         read.stream()
             .map(
-                one ->
-                    SpecialDays.of(one.before(cutoff, source, horizon), source, step)
-                        .removedFrom(one))
+                series ->
+                    SpecialDays.of(series.before(cutoff, source, horizon), source, step)
+                        .removedFrom(series))
             .toList();
     ForecastExamples examples =
         new ForecastExamples(

@@ -99,7 +99,7 @@ public final class ForecastReader {
     List<Series> current = EndedSeries.of(all, step, made.reading(), horizon).current(all);
     int stored = storedSteps(all, source, horizon);
     List<Series> kept =
-        all.stream().map(one -> one.before(one.end(), source, horizon, stored)).toList();
+        all.stream().map(series -> series.before(series.end(), source, horizon, stored)).toList();
     ForecastExamples examples =
         ForecastExamples.of(
             all, source, step, horizon, cutoff(current, all, kept, horizon, stored));
@@ -138,11 +138,11 @@ public final class ForecastReader {
     Series longest = all.stream().max(Comparator.comparingInt(Series::length)).orElseThrow();
     boolean testable =
         current.stream()
-            .anyMatch(one -> one.length() >= Math.max(Horizons.FEWEST_VALUES, 3 * horizon));
+            .anyMatch(series -> series.length() >= Math.max(Horizons.FEWEST_VALUES, 3 * horizon));
     return LongStream.of(
             Horizons.cutoff(testable ? current : all, horizon, stored),
             Horizons.cutoff(List.of(longest), horizon, stored))
-        .filter(cutoff -> kept.stream().anyMatch(one -> hasBacktest(one, cutoff, horizon)))
+        .filter(cutoff -> kept.stream().anyMatch(series -> hasBacktest(series, cutoff, horizon)))
         .findFirst()
         .orElseThrow(() -> DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_SPARSE));
   }
@@ -189,7 +189,7 @@ public final class ForecastReader {
   }
 
   private int horizon(List<Series> all, TimeStep step) {
-    long values = all.stream().mapToLong(one -> one.known().count()).max().orElse(0);
+    long values = all.stream().mapToLong(series -> series.known().count()).max().orElse(0);
     if (values < Horizons.FEWEST_VALUES) {
       throw DatasetErrors.invalidFile(
           ReasonCode.FORECAST_TOO_SHORT, values, Horizons.FEWEST_VALUES);
@@ -205,7 +205,7 @@ public final class ForecastReader {
   private static int storedSteps(List<Series> all, ForecastSource source, int horizon) {
     long room = MAX_STORED / all.size() / (1 + source.inputs().size());
     long kept = room - (source.inputs().isEmpty() ? 0 : horizon);
-    if (kept < 2L * horizon && all.stream().anyMatch(one -> one.length() > kept)) {
+    if (kept < 2L * horizon && all.stream().anyMatch(series -> series.length() > kept)) {
       throw DatasetErrors.invalidOption(
           "horizon", ReasonCode.FORECAST_TOO_MANY_SERIES, all.size(), Math.max(1, room / 3));
     }

@@ -19,8 +19,8 @@ final class ForecastScaling {
       List<Series> all, ForecastSource source, TimeStep step, long cutoff) {
     List<Series> pasts =
         all.stream()
-            .map(one -> one.before(Math.min(cutoff, one.end()), source, 0))
-            .filter(one -> one.known().findAny().isPresent())
+            .map(series -> series.before(Math.min(cutoff, series.end()), source, 0))
+            .filter(series -> series.known().findAny().isPresent())
             .toList();
     int longest = pasts.stream().mapToInt(Series::length).max().orElse(0);
     List<Feature> inputs =
@@ -30,7 +30,7 @@ final class ForecastScaling {
     PastFeatures features =
         new PastFeatures(source, step, 1, new ForecastPreparation.Scaling(0, 1, longest, inputs));
     List<PastFeatures.Level> levels =
-        pasts.stream().map(one -> features.past(one).level()).toList();
+        pasts.stream().map(series -> features.past(series).level()).toList();
     // Smaller than the largest label, so that the labels of examples stay within its limit.
     double most = NumberLabel.MAX_VALUE / (2 * PastFeatures.MOST);
     double level = levels.stream().mapToDouble(PastFeatures.Level::level).average().orElse(0);
@@ -44,12 +44,13 @@ final class ForecastScaling {
         () ->
             pasts.stream()
                 .flatMapToDouble(
-                    one ->
-                        LongStream.range(one.first(), one.end())
-                            .mapToDouble(time -> one.inputAt(input, time)))
+                    series ->
+                        LongStream.range(series.first(), series.end())
+                            .mapToDouble(time -> series.inputAt(input, time)))
                 .filter(Double::isFinite);
     double mean = numbers.get().average().orElse(0);
-    double variance = numbers.get().map(one -> (one - mean) * (one - mean)).average().orElse(0);
+    double variance =
+        numbers.get().map(number -> (number - mean) * (number - mean)).average().orElse(0);
     return new Feature(name, mean, variance > 0 ? Math.sqrt(variance) : 1);
   }
 

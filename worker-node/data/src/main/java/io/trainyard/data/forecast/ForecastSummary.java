@@ -114,13 +114,15 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
   static List<String> aboutSeries(List<Series> all, List<Series> current) {
     Set<List<String>> goOn = current.stream().map(Series::id).collect(Collectors.toSet());
     return Stream.of(
-            seriesNote(ImportNote.FORECAST_WITHOUT_VALUES, all, one -> !one.hasValue()),
+            seriesNote(ImportNote.FORECAST_WITHOUT_VALUES, all, series -> !series.hasValue()),
             seriesNote(
-                ImportNote.FORECAST_ENDED, all, one -> one.hasValue() && !goOn.contains(one.id())),
+                ImportNote.FORECAST_ENDED,
+                all,
+                series -> series.hasValue() && !goOn.contains(series.id())),
             seriesNote(
                 ImportNote.FORECAST_FEW_VALUES,
                 current,
-                one -> one.known().count() < Horizons.FEWEST_VALUES))
+                series -> series.known().count() < Horizons.FEWEST_VALUES))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -130,7 +132,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
     List<String> names =
         all.stream()
             .filter(named)
-            .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
+            .map(series -> series.id().isEmpty() ? "-" : String.join(" ", series.id()))
             .toList();
     return NamingNotes.of(note, names, NAMED);
   }

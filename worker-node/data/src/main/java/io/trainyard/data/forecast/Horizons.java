@@ -55,12 +55,12 @@ final class Horizons {
   static long cutoff(List<Series> all, int horizon, int stored) {
     long[] ends =
         all.stream()
-            .filter(one -> one.length() >= FEWEST_VALUES)
+            .filter(series -> series.length() >= FEWEST_VALUES)
             .mapToLong(Series::end)
             .sorted()
             .toArray();
     long end = ends[ends.length / 2];
-    long steps = all.stream().mapToLong(one -> end - one.first()).max().orElseThrow();
+    long steps = all.stream().mapToLong(series -> end - series.first()).max().orElseThrow();
     long tested = Math.min(wantedSteps(all.size(), horizon), sparedSteps(steps, horizon));
     long testableWithPast = Math.max(horizon, stored / 2);
     return end - Math.min(tested, testableWithPast);

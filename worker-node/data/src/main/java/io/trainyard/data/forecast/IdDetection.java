@@ -87,7 +87,10 @@ final class IdDetection {
     }
     rowsByRank
         .computeIfAbsent(own, unused -> new ArrayList<>())
-        .add(candidates.stream().map(one -> row.cell(one.index()).toString().strip()).toList());
+        .add(
+            candidates.stream()
+                .map(column -> row.cell(column.index()).toString().strip())
+                .toList());
     rows++;
     wholeDays &= time % TimeStep.DAY_SECONDS == 0;
     roundTimes &= time % ROUND_SECONDS == 0 || TimeCells.isPlainNumber(time);
@@ -126,7 +129,8 @@ final class IdDetection {
       return false;
     }
     // Slow products have rows on few days, but never two on one, as chance would give receipts.
-    long pairs = times.stream().mapToLong(one -> one.size() * (one.size() - 1L) / 2).sum();
+    long pairs =
+        times.stream().mapToLong(ofSeries -> ofSeries.size() * (ofSeries.size() - 1L) / 2).sum();
     boolean recur = 3 * series <= rows;
     boolean chanceWouldRepeat = pairs >= 5 * series;
     return series <= mostSeries || (wholeDays && repeated == 0 && recur && chanceWouldRepeat);

@@ -105,9 +105,11 @@ final class InputColumns {
     }
     return candidates.stream()
         .map(
-            one ->
+            candidate ->
                 new ForecastSource.Input(
-                    one.column().name(), one.word(), known.contains(one.column().name())))
+                    candidate.column().name(),
+                    candidate.word(),
+                    known.contains(candidate.column().name())))
         .toList();
   }
 }

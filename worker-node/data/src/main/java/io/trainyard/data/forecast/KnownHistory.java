@@ -31,7 +31,7 @@ final class KnownHistory {
   private final double idle;
 
   KnownHistory(List<Series> all, TimeStep step, @Nullable SeriesReading reading) {
-    all.forEach(one -> byId.putIfAbsent(one.id(), one));
+    all.forEach(series -> byId.putIfAbsent(series.id(), series));
     this.step = step;
     this.reading = reading;
     end = all.stream().mapToLong(Series::end).max().orElse(0);
@@ -41,7 +41,7 @@ final class KnownHistory {
 
   private long steps(DoublePredicate has) {
     return LongStream.range(end - length, end)
-        .filter(time -> byId.values().stream().anyMatch(one -> has.test(one.valueAt(time))))
+        .filter(time -> byId.values().stream().anyMatch(series -> has.test(series.valueAt(time))))
         .count();
   }
 

@@ -39,7 +39,7 @@ enum LabelNameMeaning {
   static LabelNameMeaning of(String name) {
     String words = BETWEEN_WORDS.matcher(name).replaceAll(" ").strip();
     return Stream.of(values())
-        .filter(one -> one.words.matcher(words).find())
+        .filter(meaning -> meaning.words.matcher(words).find())
         .findFirst()
         .orElse(OTHER);
   }

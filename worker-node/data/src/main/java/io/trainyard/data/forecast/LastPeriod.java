@@ -38,7 +38,8 @@ final class LastPeriod {
     List<double[]> times = rows.timesOfSeries();
     long sampled =
         IntStream.range(0, rows.rows()).filter(row -> rows.series(row) < times.size()).count();
-    return Shares.exceeds(sampled - times.stream().mapToLong(one -> one.length).sum(), sampled, 2);
+    return Shares.exceeds(
+        sampled - times.stream().mapToLong(ofSeries -> ofSeries.length).sum(), sampled, 2);
   }
 
   /**
@@ -72,7 +73,7 @@ final class LastPeriod {
     Map<Float, Long> now = valuesAt(newer, time);
     long again =
         before.entrySet().stream()
-            .mapToLong(one -> Math.min(one.getValue(), now.getOrDefault(one.getKey(), 0L)))
+            .mapToLong(entry -> Math.min(entry.getValue(), now.getOrDefault(entry.getKey(), 0L)))
             .sum();
     return Shares.reaches(again, before.values().stream().mapToLong(Long::longValue).sum(), 50);
   }

@@ -201,7 +201,9 @@ public record NewerHistory(List<Series> series, List<String> notes) {
         .filter(
             i ->
                 all.stream()
-                    .anyMatch(one -> Float.isNaN(one.inputAt(i, one.end() + model.horizon() - 1))))
+                    .anyMatch(
+                        series ->
+                            Float.isNaN(series.inputAt(i, series.end() + model.horizon() - 1))))
         .mapToObj(i -> inputs.get(i).column())
         .distinct()
         .toList();

@@ -238,6 +238,6 @@ final class Observations {
         found.get(series[row]).add(times[row]);
       }
     }
-    return found.stream().map(one -> one.build().sorted().distinct().toArray()).toList();
+    return found.stream().map(builder -> builder.build().sorted().distinct().toArray()).toList();
   }
 }

@@ -99,9 +99,11 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
 
   /** Nearly all series fall in the last period, far more than ever, and not before it. */
   private boolean breaksOff(List<Series> all, long last) {
-    List<Series> present = all.stream().filter(one -> one.valueAt(last) >= 0).toList();
+    List<Series> present = all.stream().filter(series -> series.valueAt(last) >= 0).toList();
     long falling =
-        present.stream().filter(one -> !(one.valueAt(last) > 0.9 * one.valueAt(last - 1))).count();
+        present.stream()
+            .filter(series -> !(series.valueAt(last) > 0.9 * series.valueAt(last - 1)))
+            .count();
     int season = step.season(COMPARED);
     boolean seasonal = season > 1 && !Double.isNaN(change(present, last - 2L * season));
     LongToDoubleFunction surprise =
@@ -126,9 +128,10 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
   private static double change(List<Series> all, long time) {
     List<Series> both =
         all.stream()
-            .filter(one -> !Float.isNaN(one.valueAt(time) + one.valueAt(time - 1)))
+            .filter(series -> !Float.isNaN(series.valueAt(time) + series.valueAt(time - 1)))
             .toList();
-    LongToDoubleFunction total = at -> both.stream().mapToDouble(one -> one.valueAt(at)).sum();
+    LongToDoubleFunction total =
+        at -> both.stream().mapToDouble(series -> series.valueAt(at)).sum();
     return Math.log(total.applyAsDouble(time) / total.applyAsDouble(time - 1));
   }
 }

@@ -78,7 +78,8 @@ record ReadingDetection(
         && ((own.step().unit() == TimeStep.Unit.DAY && own.step().count() > 1)
             || (reading.missing() == Missing.UNKNOWN
                 && all.stream()
-                    .anyMatch(one -> one.gaps(ClosedTimes.of(one, own.step(), closed)) > 0)));
+                    .anyMatch(
+                        series -> series.gaps(ClosedTimes.of(series, own.step(), closed)) > 0)));
   }
 
   private Combine combine() {
@@ -118,12 +119,12 @@ record ReadingDetection(
   private boolean hideZeros(List<Series> all) {
     List<Integer> closed = ClosedTimes.find(all, own.step());
     long votes = 0;
-    for (Series one : all) {
-      double[] values = one.known().sorted().toArray();
+    for (Series series : all) {
+      double[] values = series.known().sorted().toArray();
       if (Arrays.binarySearch(values, 0) >= 0) {
         return false;
       }
-      long gaps = one.gaps(ClosedTimes.of(one, own.step(), closed));
+      long gaps = series.gaps(ClosedTimes.of(series, own.step(), closed));
       votes += gaps > 0 && nearZero(values, gaps) ? gaps : -gaps;
     }
     return votes > 0;

@@ -37,12 +37,16 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     boolean overwrites = known.predatesReadings() && reading.missing() == Missing.ZERO;
     List<Series> all =
         grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
-            .map(one -> known.before(one.withZeros(time -> overwrites, one.end()).from(start)))
+            .map(
+                series ->
+                    known.before(series.withZeros(time -> overwrites, series.end()).from(start)))
             .toList();
     boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
     List<Series> whole =
-        all.stream().map(one -> one.end() > end ? one.withZeros(time -> false, end) : one).toList();
+        all.stream()
+            .map(series -> series.end() > end ? series.withZeros(time -> false, end) : series)
+            .toList();
     return new ResampledSeries(
         completed(
             whole,
@@ -65,10 +69,12 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     }
     EndedSeries ends = EndedSeries.of(valued, step, reading, horizon);
     return known.predatesReadings()
-        ? one ->
-            ends.zeros() && ends.end() - one.end() + (known.has(one.id()) ? 0 : 1) < one.length()
+        ? series ->
+            ends.zeros()
+                    && ends.end() - series.end() + (known.has(series.id()) ? 0 : 1)
+                        < series.length()
                 ? ends.end()
-                : one.end()
+                : series.end()
         : ends::endOf;
   }
 
@@ -79,12 +85,16 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
       ToLongFunction<Series> ends,
       long start) {
     Function<Series, LongPredicate> zeros =
-        one ->
-            ClosedTimes.of(one, step, reading.closed())
+        series ->
+            ClosedTimes.of(series, step, reading.closed())
                 .negate()
                 .and(time -> reading.missing() == Missing.ZERO && time >= start);
     return all.stream()
-        .map(one -> one.hasValue() ? one.withZeros(zeros.apply(one), ends.applyAsLong(one)) : one)
+        .map(
+            series ->
+                series.hasValue()
+                    ? series.withZeros(zeros.apply(series), ends.applyAsLong(series))
+                    : series)
         .toList();
   }
 
@@ -105,7 +115,7 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     }
     long gaps =
         series.stream()
-            .mapToLong(one -> one.gaps(ClosedTimes.of(one, grid.step(), reading.closed())))
+            .mapToLong(series -> series.gaps(ClosedTimes.of(series, grid.step(), reading.closed())))
             .sum();
     if (asked.missing() == null && reading.missing() == Missing.UNKNOWN && gaps > 0) {
       all.add(

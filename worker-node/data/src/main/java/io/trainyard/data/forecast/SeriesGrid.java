@@ -134,7 +134,10 @@ final class SeriesGrid {
         .mapToObj(
             i ->
                 new Series(
-                    ids.get(i), first[i], values[i], inputs.stream().map(one -> one[i]).toList()))
+                    ids.get(i),
+                    first[i],
+                    values[i],
+                    inputs.stream().map(input -> input[i]).toList()))
         .toList();
   }
 
@@ -144,7 +147,7 @@ final class SeriesGrid {
     double[][] seen = new double[first.length][];
     Arrays.setAll(merged, i -> new float[(int) (until[i] - first[i] + 1)]);
     Arrays.setAll(seen, i -> new double[merged[i].length]);
-    Stream.of(merged).forEach(one -> Arrays.fill(one, Float.NaN));
+    Stream.of(merged).forEach(row -> Arrays.fill(row, Float.NaN));
     for (int row = 0; row < rows.rows(); row++) {
       float[] own = merged[rows.series(row)];
       long at = position(row);

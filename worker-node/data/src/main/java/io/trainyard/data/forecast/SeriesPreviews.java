@@ -48,7 +48,7 @@ public final class SeriesPreviews {
         clauses,
         new ReadingOptions(
             Stream.of(Every.values())
-                .filter(one -> one.name().equalsIgnoreCase(model.step().word()))
+                .filter(every -> every.name().equalsIgnoreCase(model.step().word()))
                 .findAny()
                 .orElse(null),
             reading.combine(),
@@ -58,7 +58,7 @@ public final class SeriesPreviews {
             reading.asked().keepFarTimes()),
         model.history().stream()
             .limit(SHOWN_SERIES)
-            .map(one -> sample(Series.of(one), model))
+            .map(series -> sample(Series.of(series), model))
             .toList(),
         Holidays.of(model.source()).map(Holidays::regions).orElse(null));
   }
@@ -78,10 +78,10 @@ public final class SeriesPreviews {
         && model.history().stream()
             .limit(SEARCHED_SERIES)
             .anyMatch(
-                one ->
+                series ->
                     !reading
                         .closed()
-                        .containsAll(ClosedTimes.find(List.of(Series.of(one)), model.step())))) {
+                        .containsAll(ClosedTimes.find(List.of(Series.of(series)), model.step())))) {
       all.add(new CodedReason("SOME_CLOSED", List.of()));
     }
     if (reading.missing() == Missing.ZERO && !reading.gathered()) {

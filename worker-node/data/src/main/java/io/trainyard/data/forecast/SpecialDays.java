@@ -86,9 +86,9 @@ public final class SpecialDays {
   static Optional<String> note(
       List<Series> all, ForecastSource source, TimeStep step, int horizon) {
     Set<String> dates = new TreeSet<>();
-    for (Series one : all.subList(0, Math.min(all.size(), NOTED_SERIES))) {
-      SpecialDays special = of(one.before(one.end(), source, horizon), source, step);
-      LongStream.range(one.end(), one.end() + horizon)
+    for (Series series : all.subList(0, Math.min(all.size(), NOTED_SERIES))) {
+      SpecialDays special = of(series.before(series.end(), source, horizon), source, step);
+      LongStream.range(series.end(), series.end() + horizon)
           .filter(time -> special.factorAt(time) != 1)
           .forEach(time -> dates.add(DayDeviations.dateOf(step, time).toString()));
     }

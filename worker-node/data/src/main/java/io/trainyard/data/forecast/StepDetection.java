@@ -52,17 +52,17 @@ record StepDetection(List<double[]> times) {
   private TimeStep ofDays() {
     long[] days = distances(Unit.DAY);
     boolean wholeMonths =
-        share(days, one -> one >= SHORTEST_MONTH) > MOST
-            && share(days, one -> Math.abs(Math.IEEEremainder((double) one, MONTH_DAYS)) < 5)
+        share(days, gap -> gap >= SHORTEST_MONTH) > MOST
+            && share(days, gap -> Math.abs(Math.IEEEremainder((double) gap, MONTH_DAYS)) < 5)
                 > MOST;
-    boolean fourWeeks = share(days, one -> one == SHORTEST_MONTH) >= MOST;
+    boolean fourWeeks = share(days, gap -> gap == SHORTEST_MONTH) >= MOST;
     if (wholeMonths && !fourWeeks) {
       return ofMonths();
     }
     int count = commonCount(days);
     boolean workingDays =
         count == 1
-            && LongStream.of(days).filter(one -> one == 3).count() > 1
+            && LongStream.of(days).filter(gap -> gap == 3).count() > 1
             && dates().allMatch(date -> date.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0);
     return step(workingDays ? Unit.WORKING_DAY : Unit.DAY, count);
   }
@@ -78,12 +78,12 @@ record StepDetection(List<double[]> times) {
 
   private TimeStep ofSeconds(long[] seconds) {
     long median = seconds[seconds.length / 2];
-    if (share(seconds, one -> one % median == 0) > MOST
-        && share(seconds, one -> one == median) > 0.5) {
+    if (share(seconds, gap -> gap % median == 0) > MOST
+        && share(seconds, gap -> gap == median) > 0.5) {
       return step(Unit.SECOND, (int) Math.min(Integer.MAX_VALUE, median));
     }
     return ROUND_STEPS.stream()
-        .filter(step -> share(seconds, one -> Math.abs(one - step) <= step / 5) > MOST)
+        .filter(step -> share(seconds, gap -> Math.abs(gap - step) <= step / 5) > MOST)
         .findFirst()
         .map(step -> new TimeStep(Unit.SECOND, step, 0, 1))
         .orElseGet(this::ofEvents);
@@ -139,7 +139,7 @@ record StepDetection(List<double[]> times) {
   /** The usual distance if most others are its multiples, and otherwise 1. */
   private static int commonCount(long[] sorted) {
     long usual = sorted.length == 0 ? 1 : sorted[sorted.length / 4];
-    return usual <= Integer.MAX_VALUE && share(sorted, one -> one % usual == 0) > MOST
+    return usual <= Integer.MAX_VALUE && share(sorted, gap -> gap % usual == 0) > MOST
         ? (int) usual
         : 1;
   }
@@ -148,10 +148,12 @@ record StepDetection(List<double[]> times) {
   private long[] distances(Unit unit) {
     return times.stream()
         .flatMapToLong(
-            one ->
-                IntStream.range(1, one.length)
+            ofSeries ->
+                IntStream.range(1, ofSeries.length)
                     .mapToLong(
-                        i -> TimeStep.unitsOf(unit, one[i]) - TimeStep.unitsOf(unit, one[i - 1])))
+                        i ->
+                            TimeStep.unitsOf(unit, ofSeries[i])
+                                - TimeStep.unitsOf(unit, ofSeries[i - 1])))
         .filter(distance -> distance > 0)
         .sorted()
         .toArray();

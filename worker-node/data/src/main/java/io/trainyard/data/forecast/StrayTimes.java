@@ -77,7 +77,7 @@ final class StrayTimes {
     double gap = Math.max(LEAST_GAP, PAUSES * Math.max(longestPause(), known.usualDistance()));
     List<Group> groups = groups(gap);
     Group main = Collections.max(groups, Comparator.comparingInt(Group::rows));
-    Predicate<Group> real = one -> one.equals(main) || !isSlip(one, main, gap);
+    Predicate<Group> real = group -> group.equals(main) || !isSlip(group, main, gap);
     List<Group> kept = groups.stream().filter(real).toList();
     double first = kept.get(0).first();
     double last = kept.get(kept.size() - 1).last();

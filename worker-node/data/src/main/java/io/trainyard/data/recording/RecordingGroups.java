@@ -74,7 +74,8 @@ final class RecordingGroups {
     int[] related =
         Groups.byKey(
             all.stream()
-                .mapToLong(one -> byPerson && one.person() != 0 ? one.person() : one.block())
+                .mapToLong(
+                    member -> byPerson && member.person() != 0 ? member.person() : member.block())
                 .toArray());
     List<DataWarning> warnings = new ArrayList<>(byPerson ? personWarnings(pool, all) : List.of());
     int[] groups =

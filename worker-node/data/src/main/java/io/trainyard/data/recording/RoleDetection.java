@@ -88,7 +88,8 @@ public final class RoleDetection {
             .map(column -> new TimeColumns(List.of(column), withoutIds))
             .orElseGet(() -> TimeColumns.find(head, withoutIds, repeated));
     FreeColumns unnamed =
-        time.rest().except(one -> RoleNames.isTime(one.name()) || RoleNames.isLabel(one.name()));
+        time.rest()
+            .except(column -> RoleNames.isTime(column.name()) || RoleNames.isLabel(column.name()));
     List<TableColumn> ids =
         asked.id().isEmpty() && !time.times().isEmpty()
             ? withUnnamedId(knownIds, time.times().get(0), unnamed)
@@ -192,7 +193,8 @@ public final class RoleDetection {
     // Pandas and R write the numbers of the rows without a name.
     Optional<TableColumn> rowNumbers =
         all.first(
-            one -> head.header() && one.index() == 0 && head.table().layout().unnamed().get(0));
+            column ->
+                head.header() && column.index() == 0 && head.table().layout().unnamed().get(0));
     return Stream.concat(asked, rowNumbers.stream()).toList();
   }
 
@@ -220,7 +222,7 @@ public final class RoleDetection {
     }
     List<TableColumn> words =
         left.stream()
-            .filter(one -> one.use() != ColumnUse.NUMBER && !TableHead.isEmpty(one))
+            .filter(column -> column.use() != ColumnUse.NUMBER && !TableHead.isEmpty(column))
             .toList();
     if (context.model() == null && !words.isEmpty()) {
       return words.size() == 1 ? Optional.of(words.get(0)) : Optional.empty();

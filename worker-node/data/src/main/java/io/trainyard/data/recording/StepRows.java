@@ -141,7 +141,7 @@ public final class StepRows {
               .mapToObj(i -> labels[timeline.rowNear(i)])
               .toList();
       List<String> different =
-          steps.stream().filter(one -> !one.isEmpty()).distinct().limit(2).toList();
+          steps.stream().filter(step -> !step.isEmpty()).distinct().limit(2).toList();
       sink.add(
           new Track(
               places.get(track),

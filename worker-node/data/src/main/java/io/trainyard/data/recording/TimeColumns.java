@@ -43,13 +43,16 @@ record TimeColumns(List<TableColumn> times, FreeColumns rest) {
 
   private static Optional<TableColumn> counter(TableHead head, FreeColumns free, boolean withIds) {
     FreeColumns maybe = new FreeColumns(free.all(TimeColumns::mayBeTime));
-    return free.first(one -> one.use() == ColumnUse.NUMBER && RoleNames.isTime(one.name()))
-        .or(() -> maybe.first(one -> head.meanRun(one) <= 1 && head.isOrdered(one, ORDERED)))
-        .or(() -> maybe.first(one -> head.isOrdered(one, ORDERED)))
+    return free.first(column -> column.use() == ColumnUse.NUMBER && RoleNames.isTime(column.name()))
+        .or(
+            () ->
+                maybe.first(column -> head.meanRun(column) <= 1 && head.isOrdered(column, ORDERED)))
+        .or(() -> maybe.first(column -> head.isOrdered(column, ORDERED)))
         .or(
             () ->
                 maybe.first(
-                    one -> withIds && head.cells(one).allMatch(cell -> cell.matches("\\d*"))));
+                    column ->
+                        withIds && head.cells(column).allMatch(cell -> cell.matches("\\d*"))));
   }
 
   /**

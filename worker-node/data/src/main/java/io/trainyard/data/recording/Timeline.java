@@ -82,7 +82,7 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
     // The margin keeps a clock that jitters from making gaps.
     double[] missing =
         distances(rows, times)
-            .map(one -> one < 0 ? Double.NaN : Math.floor(one / usual - 0.75))
+            .map(distance -> distance < 0 ? Double.NaN : Math.floor(distance / usual - 0.75))
             .toArray();
     double all = Arrays.stream(missing).filter(count -> count > 0 && count <= MAX_MISSING).sum();
     boolean filled = all <= rows.length && all + rows.length <= room;

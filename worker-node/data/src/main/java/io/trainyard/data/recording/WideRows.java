@@ -60,7 +60,7 @@ final class WideRows {
     channels.values().forEach(columns -> columns.forEach(column -> steps.add(column.index())));
     List<String> others =
         roles.values().stream()
-            .filter(one -> !steps.contains(one.index()))
+            .filter(column -> !steps.contains(column.index()))
             .map(TableColumn::name)
             .toList();
     NamingNotes.of(ImportNote.COLUMNS_NO_CHANNELS, others, 10).ifPresent(sink::note);

@@ -69,7 +69,7 @@ record Speakers(List<Clip> clips, boolean classes) {
     String name =
         (below.isEmpty() ? folders.subList(0, Math.max(0, label)) : below)
             .stream()
-                .filter(one -> SplitName.of(one).isEmpty())
+                .filter(folder -> SplitName.of(folder).isEmpty())
                 .reduce("", (outer, inner) -> inner);
     return COUNTER.matcher(name).matches() ? "" : name;
   }

@@ -67,7 +67,8 @@ final class ImputationAndScaling {
     }
     long large =
         Arrays.stream(words).filter(counted -> counted != null && counted.isLarge()).count();
-    long taken = Arrays.stream(words).mapToLong(one -> one == null ? 2 : one.usualInputs()).sum();
+    long taken =
+        Arrays.stream(words).mapToLong(counts -> counts == null ? 2 : counts.usualInputs()).sum();
     this.categories = CategoryValues.of(allRows, large, taken);
   }
 

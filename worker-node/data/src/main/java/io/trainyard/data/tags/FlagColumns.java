@@ -37,10 +37,12 @@ public final class FlagColumns {
       }
     }
     long used =
-        best.stream().filter(one -> one.cells().stream().anyMatch(FlagColumns::isSet)).count();
+        best.stream()
+            .filter(column -> column.cells().stream().anyMatch(FlagColumns::isSet))
+            .count();
     // Roboflow marks the files without a label.
     return used > 1
-        ? best.stream().filter(one -> !one.column().equals("Unlabeled")).toList()
+        ? best.stream().filter(column -> !column.column().equals("Unlabeled")).toList()
         : List.of();
   }
 
@@ -53,7 +55,8 @@ public final class FlagColumns {
     List<TagSurvey> found =
         columns.stream()
             .filter(
-                one -> names.stream().map(String::strip).anyMatch(one.column()::equalsIgnoreCase))
+                column ->
+                    names.stream().map(String::strip).anyMatch(column.column()::equalsIgnoreCase))
             .toList();
     if (found.size() != names.size() || found.size() < 2) {
       return List.of();
@@ -74,7 +77,7 @@ public final class FlagColumns {
 
   /** Joins the labels of a row whose columns have these names. */
   public static Function<List<String>, String> reader(List<TagSurvey> flags, List<String> names) {
-    int[] places = flags.stream().mapToInt(one -> names.indexOf(one.column())).toArray();
+    int[] places = flags.stream().mapToInt(column -> names.indexOf(column.column())).toArray();
     return row ->
         IntStream.of(places)
             .filter(at -> at >= 0 && isSet(row.get(at)))

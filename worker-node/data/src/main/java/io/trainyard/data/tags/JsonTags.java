@@ -46,8 +46,8 @@ final class JsonTags {
     } else if (node.isObject()) {
       // Such as {"red": true, "big": 0.0}.
       node.properties().stream()
-          .filter(one -> one.getValue().asDouble() >= 0.5)
-          .forEach(one -> tags.add(one.getKey()));
+          .filter(entry -> entry.getValue().asDouble() >= 0.5)
+          .forEach(entry -> tags.add(entry.getKey()));
     } else if (node.isArray()) {
       node.forEach(inner -> add(inner, tags));
     } else if (!node.isNull()) {

@@ -75,7 +75,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     List<TagSurvey> named = all.stream().filter(TagSurvey::hasUsualName).toList();
     List<TagSurvey> both = looking.stream().filter(TagSurvey::hasUsualName).toList();
     // Short texts, too, combine words.
-    List<TagSurvey> marked = looking.stream().filter(one -> !one.separator().equals(" ")).toList();
+    List<TagSurvey> marked =
+        looking.stream().filter(column -> !column.separator().equals(" ")).toList();
     List<TagSurvey> flags = FlagColumns.among(all);
     if (named.isEmpty() && marked.isEmpty() && !flags.isEmpty()) {
       return flags;

@@ -75,7 +75,7 @@ abstract class ExportFixture {
   /** As in "deer 10, fox 8", over all splits. */
   static String counts(ParsedDataset dataset) {
     return dataset.balance().counts().stream()
-        .map(one -> one.name() + " " + one.items())
+        .map(count -> count.name() + " " + count.items())
         .collect(Collectors.joining(", "));
   }
 
@@ -94,7 +94,7 @@ abstract class ExportFixture {
   ParsedDataset read(String... options) throws IOException {
     Map<String, String> fields =
         Stream.of(options)
-            .map(one -> one.split("=", 2))
+            .map(option -> option.split("=", 2))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     return DataKinds.read(
         new Upload(

@@ -56,7 +56,7 @@ class ForecastReaderTest extends ForecastFixture {
     ForecastPreparation model = model(stores(), "horizon=5", "label=sales", "idColumn=store");
 
     assertThat(model.history())
-        .extracting(one -> one.id().get(0))
+        .extracting(series -> series.id().get(0))
         .containsExactly("north", "south");
     assertThat(first(model).values()[0]).isEqualTo(45 * 45 % 97 + 90 * 90 % 97);
   }

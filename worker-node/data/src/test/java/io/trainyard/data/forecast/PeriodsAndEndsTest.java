@@ -29,7 +29,7 @@ class PeriodsAndEndsTest extends ReadingFixture {
     assertThat(next(model(table, "keepPartial=true"))).isEqualTo("2025-01-01");
     assertThat(next(model(months("revenue", i -> 1), "keepPartial=false"))).isEqualTo("2024-12-01");
     assertThat(newer(model(dataset), "month,revenue\n2024-12,1020\n2025-01,90\n").series())
-        .allMatch(one -> one.length() == 60 && one.valueAt(one.end() - 1) == 1020);
+        .allMatch(series -> series.length() == 60 && series.valueAt(series.end() - 1) == 1020);
   }
 
   @Test
@@ -105,7 +105,7 @@ class PeriodsAndEndsTest extends ReadingFixture {
     ParsedDataset dataset = read(table, "missing=" + missing);
     NewerHistory own = newer(model(dataset), "");
 
-    assertThat(own.series()).extracting(one -> one.id().get(0)).containsExactly("s0", "s1");
+    assertThat(own.series()).extracting(series -> series.id().get(0)).containsExactly("s0", "s1");
     assertThat(own.notes()).containsExactly(ImportNote.FORECAST_ENDED.sentence("s2"));
     assertThat(dataset.warnings()).containsAll(own.notes());
   }

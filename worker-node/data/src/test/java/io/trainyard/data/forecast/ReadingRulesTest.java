@@ -173,7 +173,7 @@ class ReadingRulesTest extends ReadingFixture {
     long sunday = first(model).first() + 209;
 
     assertThat(model.history())
-        .extracting(one -> ClosedTimes.of(Series.of(one), model).test(sunday))
+        .extracting(series -> ClosedTimes.of(Series.of(series), model).test(sunday))
         .containsExactly(false, true);
   }
 
@@ -229,8 +229,8 @@ class ReadingRulesTest extends ReadingFixture {
 
     assertThat(newer(model, "").series())
         .hasSize(40)
-        .allMatch(one -> model.step().text(one.end()).equals("2024-03-01"))
-        .allMatch(one -> one.known().count() == one.length());
+        .allMatch(series -> model.step().text(series.end()).equals("2024-03-01"))
+        .allMatch(series -> series.known().count() == series.length());
   }
 
   @Test

@@ -50,7 +50,7 @@ class ReversedAndCutTablesTest extends ReadingFixture {
   }
 
   private static List<String> values(Stream<Series> all) {
-    return all.map(one -> one.id() + Arrays.toString(one.values())).sorted().toList();
+    return all.map(series -> series.id() + Arrays.toString(series.values())).sorted().toList();
   }
 
   static Stream<Arguments> readings() {

@@ -24,8 +24,8 @@ class SensorPredictionsTest extends SensorFoldersFixture {
 
     assertThat(dataset.faultCount()).isZero();
     assertThat(dataset.warnings()).contains(ImportNote.SENSORS_RARE.sentence("Gyroscope"));
-    for (DatasetFile one : List.of(file("a.csv", sensor(0, 10, 10, 40)), zip(export("", 0)))) {
-      assertThat(predict(preparation(dataset), one).get(0).item().get())
+    for (DatasetFile file : List.of(file("a.csv", sensor(0, 10, 10, 40)), zip(export("", 0)))) {
+      assertThat(predict(preparation(dataset), file).get(0).item().get())
           .isEqualTo(item(dataset, 0));
     }
   }

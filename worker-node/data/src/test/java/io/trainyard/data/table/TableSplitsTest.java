@@ -163,8 +163,8 @@ class TableSplitsTest extends TableSplitsFixture {
     IntUnaryOperator day = i -> i * 77 % 120;
     Result result = read(days(day), "split=time");
 
-    assertThat(result.rows(Split.TEST).map(day)).hasSize(40).allMatch(one -> one >= 100);
-    assertThat(result.rows(Split.VALIDATION).map(day)).hasSize(16).allMatch(one -> one >= 92);
+    assertThat(result.rows(Split.TEST).map(day)).hasSize(40).allMatch(number -> number >= 100);
+    assertThat(result.rows(Split.VALIDATION).map(day)).hasSize(16).allMatch(number -> number >= 92);
     assertThat(result.codes()).containsExactly("SPLIT_BY_COLUMN");
   }
 

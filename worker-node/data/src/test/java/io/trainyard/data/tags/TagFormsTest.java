@@ -76,7 +76,9 @@ class TagFormsTest {
   private ParsedDataset read(DatasetFile table, Optional<DatasetFile> test, String... options)
       throws IOException {
     Map<String, String> fields = new HashMap<>(Map.of("predict", "tags"));
-    Stream.of(options).map(one -> one.split("=", 2)).forEach(pair -> fields.put(pair[0], pair[1]));
+    Stream.of(options)
+        .map(option -> option.split("=", 2))
+        .forEach(pair -> fields.put(pair[0], pair[1]));
     return DataKinds.read(
         new Upload(
             Upload.SentAs.TABLE,

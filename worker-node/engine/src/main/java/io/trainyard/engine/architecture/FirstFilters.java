@@ -39,7 +39,7 @@ record FirstFilters(ItemShape item, int kernel, Random random) {
               .toArray();
       double mean = mean(outputs);
       double variance =
-          mean(DoubleStream.of(outputs).map(one -> (one - mean) * (one - mean)).toArray());
+          mean(DoubleStream.of(outputs).map(output -> (output - mean) * (output - mean)).toArray());
       double scale = 1 / (Math.sqrt(variance) + LEAST_DEVIATION);
       parameters[filter] = (float) (-mean * scale);
       for (int i = 0; i < size; i++) {

@@ -52,18 +52,20 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   @Override
   public long parameterUses(ItemShape item, int outputs) {
     List<Convolution> both = convolutions(item);
-    return both.stream().mapToLong(one -> one.parameters() * one.outputSteps()).sum()
+    return both.stream()
+            .mapToLong(convolution -> convolution.parameters() * convolution.outputSteps())
+            .sum()
         + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs) * both.get(1).outputSteps();
   }
 
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
-    for (Convolution one : convolutions(item)) {
+    for (Convolution convolution : convolutions(item)) {
       layers.add(
           layers
-              .decaying(new Convolution1DLayer.Builder(one.kernel(), one.stride()))
+              .decaying(new Convolution1DLayer.Builder(convolution.kernel(), convolution.stride()))
               .convolutionMode(ConvolutionMode.Truncate)
-              .nOut(one.filters())
+              .nOut(convolution.filters())
               .build());
     }
     units.forEach(size -> layers.add(LstmArchitecture.layer(layers, size)));

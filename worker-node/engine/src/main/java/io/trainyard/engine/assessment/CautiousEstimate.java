@@ -37,7 +37,8 @@ record CautiousEstimate(
   Estimate of(DataChanges changes) {
     List<JudgedAnswer> all = judged(answers);
     Estimate newest = estimator.apply(all);
-    List<HeldOutAnswer> first = answers.stream().filter(one -> !isAdded(one, changes)).toList();
+    List<HeldOutAnswer> first =
+        answers.stream().filter(answer -> !isAdded(answer, changes)).toList();
     Estimate earlier = changes.earlier();
     if (first.isEmpty()) {
       return earlier == null ? newest : newest.limitedTo(earlier);
@@ -61,7 +62,8 @@ record CautiousEstimate(
     if (apart) {
       return gain(floor, earlier) > 0;
     }
-    List<HeldOutAnswer> added = answers.stream().filter(one -> isAdded(one, changes)).toList();
+    List<HeldOutAnswer> added =
+        answers.stream().filter(answer -> isAdded(answer, changes)).toList();
     return gain(floor, earlier) > Math.max(0, gain(estimator.apply(judged(first)), floor))
         && !looksSelfLabelled(errors(added), errors(first));
   }
@@ -77,10 +79,12 @@ record CautiousEstimate(
 
   private List<JudgedAnswer> byFirstLabels(List<HeldOutAnswer> first, DataChanges changes) {
     List<JudgedAnswer> judged = new ArrayList<>();
-    for (HeldOutAnswer one : first) {
+    for (HeldOutAnswer answer : first) {
       double[] label =
-          changes.firstLabels().getOrDefault(positions.applyAsInt(one.position()), one.label());
-      judged.add(label.length == 0 ? mistake(first, judged.size(), label) : judge(one, label));
+          changes
+              .firstLabels()
+              .getOrDefault(positions.applyAsInt(answer.position()), answer.label());
+      judged.add(label.length == 0 ? mistake(first, judged.size(), label) : judge(answer, label));
     }
     return judged;
   }
@@ -93,7 +97,7 @@ record CautiousEstimate(
     List<JudgedAnswer> all = new ArrayList<>(kept);
     for (Split split : Split.values()) {
       List<double[]> labels = changes.leftOut().getOrDefault(split, List.of());
-      double answered = answers.stream().filter(one -> one.split() == split).count();
+      double answered = answers.stream().filter(answer -> answer.split() == split).count();
       long count =
           (long) Math.ceil(labels.size() * answered / Math.max(1, sizes.applyAsLong(split)));
       for (double[] label : labels.stream().limit(count).toList()) {
@@ -110,7 +114,7 @@ record CautiousEstimate(
     double[] known = label.length == 0 ? first.get(start).label() : label;
     return IntStream.range(start, start + MOST_TRIED)
         .mapToObj(at -> judge(first.get(at % first.size()), known))
-        .filter(one -> one.error() > 0)
+        .filter(answer -> answer.error() > 0)
         .findFirst()
         .orElseGet(() -> judge(first.get(start), known));
   }
@@ -128,7 +132,7 @@ record CautiousEstimate(
   }
 
   private List<JudgedAnswer> judged(List<HeldOutAnswer> some) {
-    return some.stream().map(one -> judge(one, one.label())).toList();
+    return some.stream().map(answer -> judge(answer, answer.label())).toList();
   }
 
   private JudgedAnswer judge(HeldOutAnswer one, double[] label) {

@@ -84,7 +84,7 @@ record Evidence(
                 place -> job.groups().position(place.split(), place.index()),
                 split -> job.split(split).items(),
                 heldOut(training),
-                answers.stream().allMatch(one -> job.isApart(one.position().split())))
+                answers.stream().allMatch(answer -> job.isApart(answer.position().split())))
             .of(changes)
             .withSums(estimate.sums());
     // What flatters the accuracy also flatters the figures of the rare class, so only bad ones

@@ -96,7 +96,7 @@ final class Findings {
       // The verdict rests on a proposed threshold, so that must not be among those that are cut.
       judge
           .rareLabelMissed(evidence.answers(), evidence.estimate())
-          .ifPresent(one -> found.add(proposes ? 0 : found.size(), one));
+          .ifPresent(finding -> found.add(proposes ? 0 : found.size(), finding));
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {

@@ -51,13 +51,13 @@ public record ModelAnswers(ScoreMetric metric, List<Answer> answers) {
         job.layout().target().metric(),
         judged.stream()
             .map(
-                one ->
+                answer ->
                     new Answer(
-                        groups.position(one.position().split(), one.position().index()),
-                        groups.groupOf(one.position().split(), one.position().index()),
-                        one.labelValues(),
-                        one.answerValues(),
-                        twoClasses ? (JudgedAnswer.OfClass) one : null))
+                        groups.position(answer.position().split(), answer.position().index()),
+                        groups.groupOf(answer.position().split(), answer.position().index()),
+                        answer.labelValues(),
+                        answer.answerValues(),
+                        twoClasses ? (JudgedAnswer.OfClass) answer : null))
             .toList());
   }
 
@@ -65,20 +65,23 @@ public record ModelAnswers(ScoreMetric metric, List<Answer> answers) {
     Set<Integer> positions =
         other.answers.stream().map(Answer::position).collect(Collectors.toSet());
     return new ModelAnswers(
-        metric, answers.stream().filter(one -> positions.contains(one.position)).toList());
+        metric, answers.stream().filter(answer -> positions.contains(answer.position)).toList());
   }
 
   /** As if one class were a tag, so that their score is its F1. */
   ModelAnswers ofClass(int index) {
     UnaryOperator<List<Double>> only =
-        classes -> classes.stream().filter(one -> one == index).toList();
+        classes -> classes.stream().filter(label -> label == index).toList();
     return new ModelAnswers(
         ScoreMetric.F1,
         answers.stream()
             .map(
-                one ->
+                answer ->
                     new Answer(
-                        one.position, one.group, only.apply(one.label), only.apply(one.answer)))
+                        answer.position,
+                        answer.group,
+                        only.apply(answer.label),
+                        only.apply(answer.answer)))
             .toList());
   }
 
@@ -88,12 +91,12 @@ public record ModelAnswers(ScoreMetric metric, List<Answer> answers) {
         metric,
         answers.stream()
             .map(
-                one ->
+                answer ->
                     new Answer(
-                        positions.applyAsInt(one.position),
-                        one.group,
-                        translated(one.label, classes),
-                        translated(one.answer, classes)))
+                        positions.applyAsInt(answer.position),
+                        answer.group,
+                        translated(answer.label, classes),
+                        translated(answer.answer, classes)))
             .toList());
   }
 

@@ -68,7 +68,7 @@ public final class PairedAnswers {
     this.after = after;
     this.history = history;
     metric = after.metric();
-    later = after.answers().stream().collect(Collectors.toMap(Answer::position, one -> one));
+    later = after.answers().stream().collect(Collectors.toMap(Answer::position, answer -> answer));
     for (Answer old : before.answers()) {
       Answer now = later.get(old.position());
       Loss then = loss(old.label(), old.answer());
@@ -153,14 +153,14 @@ public final class PairedAnswers {
     }
     Loss all = Loss.sum(model.answers().stream().map(this::loss));
     Loss gone =
-        Loss.sum(model.answers().stream().filter(one -> one.position() < 0).map(this::loss));
+        Loss.sum(model.answers().stream().filter(answer -> answer.position() < 0).map(this::loss));
     return corrected + Math.max(0, gone.lost - all.rate() * gone.size);
   }
 
   private double[] errors(IntPredicate positions) {
     return after.answers().stream()
-        .filter(one -> positions.test(one.position()))
-        .mapToDouble(one -> loss(one).rate())
+        .filter(answer -> positions.test(answer.position()))
+        .mapToDouble(answer -> loss(answer).rate())
         .toArray();
   }
 
@@ -212,7 +212,7 @@ public final class PairedAnswers {
 
   private boolean onlyMistakes() {
     double usual = metric.isShare() ? 0 : Loss.sum(earlier.stream()).rate();
-    long mistakes = changed.stream().filter(one -> one.lost > usual).count();
+    long mistakes = changed.stream().filter(change -> change.lost > usual).count();
     return mistakes > 0 && mistakes >= ONLY_MISTAKES * changed.size();
   }
 }

@@ -130,11 +130,11 @@ record BacktestVerdict(ForecastPreparation model, List<Backtest> backtests) {
   List<MemberScore> members(Map<String, Double> weights) {
     return weights.entrySet().stream()
         .map(
-            one ->
+            entry ->
                 new MemberScore(
-                    one.getKey(),
-                    error(test -> Objects.requireNonNull(test.members().get(one.getKey()))),
-                    one.getValue()))
+                    entry.getKey(),
+                    error(test -> Objects.requireNonNull(test.members().get(entry.getKey()))),
+                    entry.getValue()))
         .toList();
   }
 

@@ -37,7 +37,7 @@ record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable 
     List<Start> starts =
         LongStream.of(origins(tested))
             .boxed()
-            .flatMap(origin -> tested.stream().map(one -> start(one, origin)))
+            .flatMap(origin -> tested.stream().map(series -> start(series, origin)))
             .filter(Start::canBeJudged)
             .toList();
     List<Backtest> done = new ArrayList<>();
@@ -82,7 +82,7 @@ record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable 
     List<Series> sorted =
         bySize(
             all.stream()
-                .filter(one -> one.first() < model.cutoff() && one.end() > model.cutoff())
+                .filter(series -> series.first() < model.cutoff() && series.end() > model.cutoff())
                 .toList());
     int count = Math.min(MOST_SERIES, sorted.size());
     return IntStream.range(0, count)
@@ -93,7 +93,7 @@ record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable 
   /** The largest values first. */
   static List<Series> bySize(List<Series> all) {
     IdentityHashMap<Series, Double> sizes = new IdentityHashMap<>();
-    all.forEach(one -> sizes.put(one, -one.known().map(Math::abs).average().orElse(0)));
+    all.forEach(series -> sizes.put(series, -series.known().map(Math::abs).average().orElse(0)));
     return all.stream().sorted(Comparator.comparing(sizes::get)).toList();
   }
 

@@ -20,7 +20,8 @@ record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> ba
   List<Series> shown(List<Series> all) {
     Set<List<String>> tested =
         backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
-    return Backtests.bySize(all.stream().filter(one -> tested.contains(one.id())).toList()).stream()
+    return Backtests.bySize(all.stream().filter(series -> tested.contains(series.id())).toList())
+        .stream()
         .limit(ForecastChart.MAX_SERIES)
         .toList();
   }

@@ -55,7 +55,7 @@ record ConformalIntervals(ForecastPreparation model) {
     double growth = growth(errors);
     double[] sorted =
         errors.stream()
-            .mapToDouble(one -> one.size() / StrictMath.pow(one.ahead() + 1, growth))
+            .mapToDouble(miss -> miss.size() / StrictMath.pow(miss.ahead() + 1, growth))
             .sorted()
             .toArray();
     int rank = (int) Math.min(sorted.length, Math.ceil(HOLDS * (sorted.length + 1)));
@@ -73,8 +73,8 @@ record ConformalIntervals(ForecastPreparation model) {
         backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
     Map<List<String>, Double> latest = new HashMap<>();
     model.history().stream()
-        .filter(one -> tested.contains(one.id()))
-        .forEach(one -> latest.put(one.id(), usualError(Series.of(one))));
+        .filter(series -> tested.contains(series.id()))
+        .forEach(series -> latest.put(series.id(), usualError(Series.of(series))));
     return backtests.stream()
         .flatMap(test -> errors(test, latest.getOrDefault(test.past().id(), 0.0)))
         .toList();
@@ -116,10 +116,10 @@ record ConformalIntervals(ForecastPreparation model) {
   private double growth(List<Miss> errors) {
     int farthest = errors.stream().mapToInt(Miss::ahead).max().orElseThrow();
     Map<Boolean, List<Miss>> halves =
-        errors.stream().collect(Collectors.partitioningBy(one -> 2 * one.ahead() > farthest));
+        errors.stream().collect(Collectors.partitioningBy(miss -> 2 * miss.ahead() > farthest));
     double growth =
         StrictMath.log(ratio(halves, Miss::size))
-            / StrictMath.log(ratio(halves, one -> one.ahead() + 1));
+            / StrictMath.log(ratio(halves, miss -> miss.ahead() + 1));
     return Double.isNaN(growth)
         ? LEAST_GROWTH
         : Math.max(LEAST_GROWTH, Math.min(MOST_GROWTH, growth));

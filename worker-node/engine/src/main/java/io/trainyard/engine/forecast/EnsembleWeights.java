@@ -24,7 +24,11 @@ final class EnsembleWeights {
   static Map<String, Double> of(ForecastEnsemble ensemble, List<Backtest> backtests, long until) {
     Map<String, DoubleSummaryStatistics> errors = new LinkedHashMap<>();
     ensemble.byName().keySet().forEach(name -> errors.put(name, errors(name, backtests, until)));
-    double best = errors.values().stream().mapToDouble(one -> one.getAverage()).min().orElseThrow();
+    double best =
+        errors.values().stream()
+            .mapToDouble(statistics -> statistics.getAverage())
+            .min()
+            .orElseThrow();
     Map<String, Double> weights = new LinkedHashMap<>();
     errors.forEach(
         (name, own) -> {

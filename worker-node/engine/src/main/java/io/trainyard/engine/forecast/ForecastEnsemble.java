@@ -25,7 +25,8 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
     all.put("theta", new Theta(model.step(), model.horizon()));
     Encoder.of(inUse.settings())
-        .ifPresent(one -> all.put(one.key(), PretrainedForecaster.of(model, inUse, one)));
+        .ifPresent(
+            encoder -> all.put(encoder.key(), PretrainedForecaster.of(model, inUse, encoder)));
     return new ForecastEnsemble(model, all);
   }
 

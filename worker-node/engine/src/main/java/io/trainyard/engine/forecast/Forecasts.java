@@ -28,7 +28,9 @@ record Forecasts(ForecastPreparation model, ForecastEnsemble ensemble) {
     for (int from = 0; from < all.size(); from += AT_ONCE) {
       List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
       List<Series> pasts =
-          some.stream().map(one -> one.before(one.end(), model.source(), model.horizon())).toList();
+          some.stream()
+              .map(series -> series.before(series.end(), model.source(), model.horizon()))
+              .toList();
       List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
       for (int i = 0; i < some.size(); i++) {
         double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());

@@ -40,7 +40,7 @@ record Totals(ForecastPreparation model) {
     }
     double independent = Math.max(1, (double) Backtest.distinctValues(backtests) / model.horizon());
     double typical =
-        Math.sqrt(DoubleStream.of(shares).map(one -> one * one).average().orElseThrow());
+        Math.sqrt(DoubleStream.of(shares).map(share -> share * share).average().orElseThrow());
     int rank =
         Math.min(shares.length, (int) Math.ceil(ConformalIntervals.HOLDS * (shares.length + 1)));
     return Math.min(

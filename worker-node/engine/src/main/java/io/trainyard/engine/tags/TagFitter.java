@@ -40,11 +40,11 @@ final class TagFitter {
     double[][] given = new double[tags + 1][STEPS];
     double[][] found = new double[tags + 1][STEPS];
     for (int tag = 0; tag < tags; tag++) {
-      for (HeldOutAnswer one : heldOut) {
+      for (HeldOutAnswer answer : heldOut) {
         int step =
-            Math.min(STEPS - 1, (int) (scales.get(tag).calibrated(one.answer()[tag]) * STEPS));
+            Math.min(STEPS - 1, (int) (scales.get(tag).calibrated(answer.answer()[tag]) * STEPS));
         given[tag][step]++;
-        found[tag][step] += one.label()[tag];
+        found[tag][step] += answer.label()[tag];
       }
       for (int step = STEPS - 1; step >= 0; step--) {
         given[tag][step] += step + 1 < STEPS ? given[tag][step + 1] : 0;

@@ -96,10 +96,10 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
   @Override
   public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
     double found = sum(answers, OfTags::found);
-    double given = sum(answers, one -> one.given().cardinality());
-    double actual = sum(answers, one -> one.actual().cardinality());
+    double given = sum(answers, answer -> answer.given().cardinality());
+    double actual = sum(answers, answer -> answer.actual().cardinality());
     double f1 = TagEvaluator.f1(found, given, actual);
-    double squares = sum(answers, one -> Math.pow(2 * one.found() - f1 * one.size(), 2));
+    double squares = sum(answers, answer -> Math.pow(2 * answer.found() - f1 * answer.size(), 2));
     double trials =
         squares == 0
             ? Math.min(answers.size(), actual)
@@ -121,7 +121,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
   public Gain gainOfMean(Position position, double[] label, List<float[]> members) {
     double error =
         members.stream()
-            .mapToDouble(one -> judge(position, label, one).error())
+            .mapToDouble(member -> judge(position, label, member).error())
             .average()
             .orElseThrow();
     return new Gain(error - judge(position, label, Vectors.mean(members)).error(), 1);
@@ -142,14 +142,14 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
 
   @Override
   public Stream<JudgedAnswer> worst(List<JudgedAnswer> answers) {
-    return largestFirst(own(answers).filter(one -> one.error() > 0), OfTags::distance);
+    return largestFirst(own(answers).filter(answer -> answer.error() > 0), OfTags::distance);
   }
 
   /** People forget tags far more often than they add wrong ones. */
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     return largestFirst(
-        own(answers).filter(one -> one.confidenceInUnlabelled() >= DOUBTFUL),
+        own(answers).filter(answer -> answer.confidenceInUnlabelled() >= DOUBTFUL),
         OfTags::confidenceInUnlabelled);
   }
 
@@ -186,12 +186,12 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
     long[] correct = new long[names.size()];
     long[] given = new long[names.size()];
     double[] confidence = new double[names.size()];
-    for (OfTags one : own(answers).toList()) {
-      one.actual().stream().forEach(tag -> items[tag]++);
-      for (int tag : one.given().stream().toArray()) {
+    for (OfTags answer : own(answers).toList()) {
+      answer.actual().stream().forEach(tag -> items[tag]++);
+      for (int tag : answer.given().stream().toArray()) {
         given[tag]++;
-        correct[tag] += one.actual().get(tag) ? 1 : 0;
-        confidence[tag] += one.probabilities()[tag];
+        correct[tag] += answer.actual().get(tag) ? 1 : 0;
+        confidence[tag] += answer.probabilities()[tag];
       }
     }
     return IntStream.range(0, names.size())
@@ -228,7 +228,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
       Stream<OfTags> answers, ToDoubleFunction<OfTags> size) {
     record Sized(OfTags answer, double size) {}
     return answers
-        .map(one -> new Sized(one, size.applyAsDouble(one)))
+        .map(answer -> new Sized(answer, size.applyAsDouble(answer)))
         .sorted(Comparator.comparingDouble(Sized::size).reversed())
         .map(Sized::answer);
   }

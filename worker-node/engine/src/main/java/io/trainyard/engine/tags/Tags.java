@@ -144,7 +144,8 @@ public record Tags(int outputs) implements Target {
   /** The test items of one network give the estimate, so they choose thresholds only if alone. */
   @Override
   public Calibration calibrate(List<HeldOutAnswer> heldOut) {
-    List<HeldOutAnswer> others = heldOut.stream().filter(one -> one.split() != Split.TEST).toList();
+    List<HeldOutAnswer> others =
+        heldOut.stream().filter(answer -> answer.split() != Split.TEST).toList();
     return new Calibration(null, null, TagFitter.fit(others.isEmpty() ? heldOut : others));
   }
 
@@ -165,8 +166,8 @@ public record Tags(int outputs) implements Target {
     Judge judge = judge(Collections.nCopies(outputs, ""), fitted);
     List<JudgedAnswer> answers =
         heldOut.stream()
-            .filter(one -> one.split() == Split.TEST)
-            .map(one -> judge.judge(one.position(), one.label(), one.answer()))
+            .filter(answer -> answer.split() == Split.TEST)
+            .map(answer -> judge.judge(answer.position(), answer.label(), answer.answer()))
             .toList();
     return answers.isEmpty()
         ? test

@@ -28,10 +28,10 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     double items = answers.size();
     double byChance = 0;
     double overlap = 0;
-    for (ClassFigures one : classes) {
-      double both = one.items() / items * one.predicted() / items;
+    for (ClassFigures figures : classes) {
+      double both = figures.items() / items * figures.predicted() / items;
       byChance += both;
-      overlap += both * (one.items() + one.predicted()) / items;
+      overlap += both * (figures.items() + figures.predicted()) / items;
     }
     double right = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
     double noise = Math.sqrt(Math.max(0, byChance + byChance * byChance - overlap) / items);
@@ -52,12 +52,14 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
   Optional<Finding> rareClassMissed(Estimate estimate) {
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
-        .filter(one -> isRare(one) && isMissed(one))
-        .filter(one -> threshold != null || isClearlyBelow(one, estimate))
-        .max(Comparator.comparingLong(one -> one.items() - one.correct()))
+        .filter(figures -> isRare(figures) && isMissed(figures))
+        .filter(figures -> threshold != null || isClearlyBelow(figures, estimate))
+        .max(Comparator.comparingLong(figures -> figures.items() - figures.correct()))
         .map(
-            one ->
-                new Object[] {Words.printable(one.name()), (int) one.items(), (int) one.correct()})
+            figures ->
+                new Object[] {
+                  Words.printable(figures.name()), (int) figures.items(), (int) figures.correct()
+                })
         .map(
             values ->
                 threshold == null
@@ -79,12 +81,12 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     int count = classes.size();
     Map<Integer, Integer> pairs = new TreeMap<>();
     answers.stream()
-        .filter(one -> one.error() > 0)
+        .filter(answer -> answer.error() > 0)
         .forEach(
-            one ->
+            answer ->
                 pairs.merge(
-                    Math.min(one.actual(), one.predicted()) * count
-                        + Math.max(one.actual(), one.predicted()),
+                    Math.min(answer.actual(), answer.predicted()) * count
+                        + Math.max(answer.actual(), answer.predicted()),
                     1,
                     Integer::sum));
     int mistakes = pairs.values().stream().mapToInt(Integer::intValue).sum();

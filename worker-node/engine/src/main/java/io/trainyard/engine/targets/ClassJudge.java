@@ -76,7 +76,10 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
     float[] mean = Vectors.mean(members);
     float[] chances = calibrated.apply(mean);
     double ofMembers =
-        members.stream().mapToDouble(one -> chances[Vectors.argMax(one)]).average().orElseThrow();
+        members.stream()
+            .mapToDouble(member -> chances[Vectors.argMax(member)])
+            .average()
+            .orElseThrow();
     return new Gain(chances[Vectors.argMax(mean)] - ofMembers, 1);
   }
 
@@ -105,7 +108,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
     double guessed = estimate(heldOut, heldOut.size()).baseline();
     double sure = DoubtfulLabelThreshold.confidentFrom(own(heldOut), 1 - guessed);
     return wrong(answers)
-        .filter(one -> one.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * one.ofActual()))
+        .filter(answer -> answer.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * answer.ofActual()))
         .map(JudgedAnswer.class::cast);
   }
 
@@ -171,7 +174,9 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
             .sorted(MOST_CONFIDENT_FIRST)
             .collect(
                 groupingBy(
-                    one -> one.actual() * names.size() + one.predicted(), TreeMap::new, toList()));
+                    answer -> answer.actual() * names.size() + answer.predicted(),
+                    TreeMap::new,
+                    toList()));
     return cells.values().stream().map(ClassJudge::cell).toList();
   }
 
@@ -182,7 +187,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
         answers.size(),
         answers.stream()
             .limit(Assessment.DEFAULT_ITEMS)
-            .map(one -> one.position().place())
+            .map(answer -> answer.position().place())
             .toList());
   }
 

@@ -24,7 +24,8 @@ public record EnsembleAnswers(List<List<float[]>> items) {
     double sum = 0;
     for (List<float[]> answers : items) {
       float mean = Vectors.mean(answers)[0];
-      sum += answers.stream().mapToDouble(one -> Math.abs(one[0] - mean)).sum() / answers.size();
+      sum +=
+          answers.stream().mapToDouble(member -> Math.abs(member[0] - mean)).sum() / answers.size();
     }
     return sum / items.size();
   }

@@ -34,7 +34,8 @@ public record HeldOutAnswer(
     return first.withMembers(
         Vectors.mean(ofFolds.stream().map(HeldOutAnswer::answer).toList()),
         IntStream.range(0, first.members.size())
-            .mapToObj(i -> Vectors.mean(ofFolds.stream().map(one -> one.members.get(i)).toList()))
+            .mapToObj(
+                i -> Vectors.mean(ofFolds.stream().map(answer -> answer.members.get(i)).toList()))
             .toList());
   }
 

@@ -10,7 +10,7 @@ public record Mean(double value, double error) {
   public static Mean of(DoubleStream stream) {
     double[] values = stream.toArray();
     double mean = Arrays.stream(values).average().orElse(0);
-    double squares = Arrays.stream(values).map(one -> (one - mean) * (one - mean)).sum();
+    double squares = Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum();
     return new Mean(
         mean, Math.sqrt(squares / Math.max(1, values.length - 1) / Math.max(1, values.length)));
   }

@@ -48,10 +48,10 @@ record NumberJudge(Numbers target, Calibration calibration) implements Judge {
   public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
     List<OfNumber> all = own(answers);
     double mean = average(all, OfNumber::actual);
-    double variance = average(all, one -> (one.actual() - mean) * (one.actual() - mean));
-    double squared = average(all, one -> one.error() * one.error());
+    double variance = average(all, answer -> (answer.actual() - mean) * (answer.actual() - mean));
+    double squared = average(all, answer -> answer.error() * answer.error());
     double guess = guess(answers);
-    boolean varies = all.stream().anyMatch(one -> one.actual() != all.get(0).actual());
+    boolean varies = all.stream().anyMatch(answer -> answer.actual() != all.get(0).actual());
     NumberErrors errors =
         new NumberErrors(
             all.size(),
@@ -105,7 +105,7 @@ record NumberJudge(Numbers target, Calibration calibration) implements Judge {
     double limit =
         DOUBTFUL_RESIDUAL * (explained ? usual : exceededByOneIn(100, heldOut, OfNumber::residual));
     return largestFirst(answers, OfNumber::residual)
-        .filter(one -> one.residual() > limit)
+        .filter(answer -> answer.residual() > limit)
         .map(JudgedAnswer.class::cast);
   }
 
@@ -137,7 +137,7 @@ record NumberJudge(Numbers target, Calibration calibration) implements Judge {
     int count = Math.min(MOST_POINTS, all.size());
     return IntStream.range(0, count)
         .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))
-        .map(one -> new NumberErrors.Point(one.actual(), one.predicted()))
+        .map(answer -> new NumberErrors.Point(answer.actual(), answer.predicted()))
         .toList();
   }
 

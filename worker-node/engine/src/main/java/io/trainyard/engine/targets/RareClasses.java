@@ -54,7 +54,7 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
   private double groups(int label) {
     return (double)
         all.answers().stream()
-            .filter(one -> one.actual() == label)
+            .filter(answer -> answer.actual() == label)
             .map(OfClass::position)
             .mapToInt(groupOf)
             .distinct()

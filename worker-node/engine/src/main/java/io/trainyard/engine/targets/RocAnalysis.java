@@ -30,13 +30,13 @@ final class RocAnalysis {
   RocAnalysis(List<JudgedAnswer.OfClass> answers) {
     this.ofFirst =
         answers.stream()
-            .filter(one -> one.actual() == 0)
-            .mapToDouble(one -> 1.0 - one.ofActual())
+            .filter(answer -> answer.actual() == 0)
+            .mapToDouble(answer -> 1.0 - answer.ofActual())
             .sorted()
             .toArray();
     this.ofSecond =
         answers.stream()
-            .filter(one -> one.actual() == 1)
+            .filter(answer -> answer.actual() == 1)
             .mapToDouble(JudgedAnswer.OfClass::ofActual)
             .sorted()
             .toArray();
@@ -108,7 +108,7 @@ final class RocAnalysis {
   /** The share of all pairs that are in the right order; a tie counts half. */
   double rocArea() {
     return Arrays.stream(ofSecond)
-            .map(one -> (below(ofFirst, one) + below(ofFirst, Math.nextUp(one))) / 2.0)
+            .map(score -> (below(ofFirst, score) + below(ofFirst, Math.nextUp(score))) / 2.0)
             .sum()
         / ofFirst.length
         / ofSecond.length;

@@ -22,7 +22,9 @@ final class TemperatureFitter {
    */
   static double fit(List<HeldOutAnswer> heldOut) {
     long right =
-        heldOut.stream().filter(one -> Vectors.argMax(one.answer()) == one.label()[0]).count();
+        heldOut.stream()
+            .filter(answer -> Vectors.argMax(answer.answer()) == answer.label()[0])
+            .count();
     return reaching(
         (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutAnswer::answer).toList());
   }

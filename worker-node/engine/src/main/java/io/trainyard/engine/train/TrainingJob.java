@@ -171,7 +171,7 @@ public record TrainingJob(
   public EvaluationResult testOfFolds(List<HeldOutAnswer> pooled) {
     return layout
         .target()
-        .evaluate(pooled.stream().filter(one -> one.split() == Split.TEST).toList());
+        .evaluate(pooled.stream().filter(answer -> answer.split() == Split.TEST).toList());
   }
 
   /** The splits that the model learns. */

@@ -38,7 +38,7 @@ final class TargetEncoding {
         counts[valueOf[row]][partOf(row)]++;
       }
     }
-    this.smoothing = smoothing(Arrays.stream(wanted).map(one -> one - mean).toArray());
+    this.smoothing = smoothing(Arrays.stream(wanted).map(value -> value - mean).toArray());
   }
 
   /**
@@ -46,7 +46,8 @@ final class TargetEncoding {
    * label, two of its rows tell more than the mean of all.
    */
   private double smoothing(double[] deviations) {
-    double all = Arrays.stream(deviations).map(one -> one * one).average().orElseThrow();
+    double all =
+        Arrays.stream(deviations).map(deviation -> deviation * deviation).average().orElseThrow();
     double unexplained =
         IntStream.range(0, valueOf.length)
             .mapToDouble(

@@ -179,7 +179,9 @@ class FindingsTest {
     Finding finding = find(alike, FindingCode.CLASSES_CONFUSED);
 
     List<Long> wrong =
-        alike.assess().classes().stream().map(one -> one.items() - one.correct()).toList();
+        alike.assess().classes().stream()
+            .map(figures -> figures.items() - figures.correct())
+            .toList();
     long all = wrong.stream().mapToLong(Long::longValue).sum();
     int between = (Integer) finding.values().get(2);
     assertThat((long) between).isCloseTo(wrong.get(2) + wrong.get(3), within(2L));

@@ -87,13 +87,13 @@ class PairedAnswersTest {
   @EnumSource(names = {"ACCURACY", "F1", "ERROR"})
   void changingOnlyMistakesIsSaidAndDoesNotMakeAnEqualModelWorse(ScoreMetric metric) {
     List<Improvement> all =
-        trials(() -> afterChanging(metric, one -> !one.label().equals(one.answer())));
+        trials(() -> afterChanging(metric, answer -> !answer.label().equals(answer.answer())));
 
     assertThat(all).allMatch(found -> found.caveats().equals(List.of(Improvement.ONLY_MISTAKES)));
     assertThat(all)
         .filteredOn(found -> !found.outcome().equals(Improvement.WITHIN_NOISE))
         .hasSizeLessThan(TRIALS / 30);
-    assertThat(trials(() -> afterChanging(metric, one -> one.position() % 10 == 0)))
+    assertThat(trials(() -> afterChanging(metric, answer -> answer.position() % 10 == 0)))
         .allMatch(found -> found.caveats().isEmpty());
   }
 
@@ -153,10 +153,11 @@ class PairedAnswersTest {
         model.metric(),
         model.answers().stream()
             .map(
-                one ->
-                    one.position() < items
-                        ? new Answer(one.position(), one.group(), one.answer(), one.answer())
-                        : one)
+                answer ->
+                    answer.position() < items
+                        ? new Answer(
+                            answer.position(), answer.group(), answer.answer(), answer.answer())
+                        : answer)
             .toList());
   }
 
@@ -174,7 +175,7 @@ class PairedAnswersTest {
     IntPredicate stays = at -> !leftOut.test(before.answers().get(at));
     List<Answer> after =
         drawn(metric, 300, 1, 0.1).answers().stream()
-            .filter(one -> stays.test(one.position()))
+            .filter(answer -> stays.test(answer.position()))
             .toList();
     return compare(
         before.translated(at -> stays.test(at) ? at : -1, index -> index),

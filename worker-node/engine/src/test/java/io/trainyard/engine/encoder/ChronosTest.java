@@ -27,7 +27,7 @@ class ChronosTest {
     List<double[]> together =
         forecast(SampleGroups.of(2, 35, 9, 1, 1), SampleGroups.of(3, 90, 20, 0, 0), group);
 
-    assertThat(together).extracting(one -> one.length).containsExactly(9, 20, 5);
+    assertThat(together).extracting(members -> members.length).containsExactly(9, 20, 5);
     assertThat(together.get(2)).containsExactly(forecast(group).get(0), within(1e-4));
   }
 

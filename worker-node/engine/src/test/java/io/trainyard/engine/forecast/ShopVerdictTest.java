@@ -199,8 +199,8 @@ class ShopVerdictTest {
         IntStream.range(0, 20).mapToObj(i -> noisy("s" + i, 200, 100, 10)).toList();
     List<BacktestVerdict> unclear =
         shops.stream()
-            .map(one -> verdict(ReadingOptions.Combine.SUM, weekBefore, one))
-            .filter(one -> !estimate(one).beatsBaseline())
+            .map(series -> verdict(ReadingOptions.Combine.SUM, weekBefore, series))
+            .filter(verdict -> !estimate(verdict).beatsBaseline())
             .toList();
 
     assertThat(unclear).hasSizeGreaterThanOrEqualTo(17);
@@ -217,7 +217,7 @@ class ShopVerdictTest {
         verdict(ReadingOptions.Combine.SUM, new SeasonalNaive(7, HORIZON), series);
     List<Finding> findings =
         new ForecastFindings(verdict.model(), List.of(series), verdict).of(null);
-    assertThat(findings).hasSize(2).allMatch(one -> one.remedy().command("run").isEmpty());
+    assertThat(findings).hasSize(2).allMatch(finding -> finding.remedy().command("run").isEmpty());
     return findings.get(1).code();
   }
 
@@ -243,7 +243,7 @@ class ShopVerdictTest {
       held.add(total.low() <= actual && actual <= total.high());
     }
 
-    assertThat(held.stream().filter(one -> one).count() / (double) held.size())
+    assertThat(held.stream().filter(holds -> holds).count() / (double) held.size())
         .isBetween(0.85, 0.95);
     assertThat(share).isBetween(0.2, 0.45);
   }

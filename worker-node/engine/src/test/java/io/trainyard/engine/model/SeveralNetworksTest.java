@@ -33,9 +33,9 @@ class SeveralNetworksTest {
     double[] alone =
         model.networks().stream()
             .mapToDouble(
-                one ->
-                    TestModels.predict(new TrainedModel(List.of(one), model.provenance()), ITEMS)[
-                        1][4])
+                network ->
+                    TestModels.predict(
+                        new TrainedModel(List.of(network), model.provenance()), ITEMS)[1][4])
             .toArray();
 
     assertThat(alone).doesNotHaveDuplicates();

@@ -130,7 +130,7 @@ class TagModelTest {
     assertThat(large.sureness()).isCloseTo(large.precision(), within(0.03));
     assertThat(assessment.mistakes().items())
         .isNotEmpty()
-        .allMatch(one -> !one.actual().equals(one.predicted()));
+        .allMatch(item -> !item.actual().equals(item.predicted()));
   }
 
   @Test

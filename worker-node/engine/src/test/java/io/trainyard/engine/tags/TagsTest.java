@@ -50,7 +50,7 @@ class TagsTest {
     assertThat(estimate.sentence())
         .startsWith("Expect about 50 % of the true tags to be found, and 67 % of the given tags")
         .endsWith("Always giving the most frequent tags has an F1 of 75 %.");
-    assertThat(JUDGE.worst(answers).map(one -> JUDGE.describe(one, List.of()).predicted()))
+    assertThat(JUDGE.worst(answers).map(answer -> JUDGE.describe(answer, List.of()).predicted()))
         .containsExactly("red", "red|big", "");
   }
 

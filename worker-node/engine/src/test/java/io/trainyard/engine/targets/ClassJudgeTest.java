@@ -30,7 +30,10 @@ class ClassJudgeTest {
 
     List<JudgedAnswer> doubtful = JUDGE.doubtful(answers, answers).toList();
 
-    assertThat(doubtful.stream().filter(one -> isFlipped(one.position().index(), flipped)).count())
+    assertThat(
+            doubtful.stream()
+                .filter(answer -> isFlipped(answer.position().index(), flipped))
+                .count())
         .isGreaterThan(flipped * 2L / 3)
         .as("all but the right labels of under a hundredth of the items")
         .isGreaterThan(doubtful.size() - ITEMS / 100L);

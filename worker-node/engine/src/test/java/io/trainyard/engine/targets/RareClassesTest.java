@@ -66,13 +66,13 @@ class RareClassesTest {
     List<JudgedAnswer.OfClass> swapped =
         answers.stream()
             .map(
-                one ->
+                answer ->
                     new JudgedAnswer.OfClass(
-                        one.position(),
-                        1 - one.actual(),
-                        one.predicted(),
-                        one.ofPredicted(),
-                        1 - one.ofActual()))
+                        answer.position(),
+                        1 - answer.actual(),
+                        answer.predicted(),
+                        answer.ofPredicted(),
+                        1 - answer.ofActual()))
             .toList();
 
     assertThat(new RocAnalysis(swapped).proposed()).isEqualTo(new RocAnalysis(answers).proposed());

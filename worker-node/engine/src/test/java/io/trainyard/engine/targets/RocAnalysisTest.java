@@ -56,8 +56,8 @@ class RocAnalysisTest {
   private static ThresholdCurve curve(double[] ofFirst, double[] ofSecond) {
     Stream<JudgedAnswer.OfClass> answers =
         Stream.concat(
-            Arrays.stream(ofFirst).mapToObj(one -> answer(0, one)),
-            Arrays.stream(ofSecond).mapToObj(one -> answer(1, one)));
+            Arrays.stream(ofFirst).mapToObj(score -> answer(0, score)),
+            Arrays.stream(ofSecond).mapToObj(score -> answer(1, score)));
     return Objects.requireNonNull(RocAnalysis.curve(answers.toList(), NAMES));
   }
 

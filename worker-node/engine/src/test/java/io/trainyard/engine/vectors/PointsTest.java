@@ -20,7 +20,7 @@ class PointsTest {
     assertThat(new Points(points).squaredDistances(from))
         .containsExactly(
             points.stream()
-                .map(one -> Vectors.squaredDistance(from, one, 0))
+                .map(point -> Vectors.squaredDistance(from, point, 0))
                 .toArray(Float[]::new));
   }
 

@@ -43,10 +43,10 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
-    for (ModelDefaultsView one : models) {
-      Hyperparameters defaults = one.hyperparameters();
+    for (ModelDefaultsView model : models) {
+      Hyperparameters defaults = model.hyperparameters();
       if (defaults != null) {
-        fromScratch.put(one.model(), seconds(one.model(), defaults));
+        fromScratch.put(model.model(), seconds(model.model(), defaults));
       }
     }
     // The recommendation for a dataset that no model can learn has no network to count.

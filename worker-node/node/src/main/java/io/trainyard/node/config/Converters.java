@@ -155,11 +155,11 @@ final class Converters {
     List<E> constants = List.of(type.getEnumConstants());
     String allowed =
         constants.stream()
-            .map(one -> one.name().toLowerCase(Locale.ROOT))
+            .map(constant -> constant.name().toLowerCase(Locale.ROOT))
             .collect(Collectors.joining(" or "));
     return text ->
         constants.stream()
-            .filter(one -> one.name().equalsIgnoreCase(text.strip()))
+            .filter(constant -> constant.name().equalsIgnoreCase(text.strip()))
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("it must be " + allowed));
   }

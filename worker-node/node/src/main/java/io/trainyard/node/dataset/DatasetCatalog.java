@@ -69,7 +69,7 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     DatasetView newest = versions.get(0);
     try {
       AllowedChanges allowed = ChangeRules.of(newest, manifest(newest.id()));
-      return versions.stream().map(one -> one.withAllowedChanges(allowed)).toList();
+      return versions.stream().map(dataset -> dataset.withAllowedChanges(allowed)).toList();
     } catch (TrainyardException e) {
       log.atWarn()
           .addKeyValue("dataset", newest.id())

@@ -217,7 +217,7 @@ public final class DatasetPublisher {
         details.classItems(),
         List.of(),
         Stream.ofNullable(manifest.preparation())
-            .flatMap(one -> one.texts().stream())
+            .flatMap(preparation -> preparation.texts().stream())
             .map(TextColumn::name)
             .toList(),
         NumberLabel.of(manifest.preparation()),

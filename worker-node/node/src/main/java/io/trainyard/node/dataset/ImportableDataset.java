@@ -163,9 +163,9 @@ public record ImportableDataset(
     long items = 0;
     Map<String, Integer> occurrences = new LinkedHashMap<>();
     split.chunks().forEach(id -> occurrences.merge(id, 1, Integer::sum));
-    for (Map.Entry<String, Integer> one : occurrences.entrySet()) {
-      String id = one.getKey();
-      int times = one.getValue();
+    for (Map.Entry<String, Integer> entry : occurrences.entrySet()) {
+      String id = entry.getKey();
+      int times = entry.getValue();
       Chunk chunk = codec.unpack(chunks.read(id));
       boolean last = times == 1 && id.equals(split.chunks().get(split.chunks().size() - 1));
       // The position of an item follows from its number, so only the last chunk may have fewer

@@ -16,7 +16,7 @@ public final class KeyedLocks {
         locks.merge(
             key,
             new CountedLock(new ReentrantLock(true), 1),
-            (old, one) -> new CountedLock(old.lock(), old.users() + 1));
+            (old, added) -> new CountedLock(old.lock(), old.users() + 1));
     countedLock.lock().lock();
     try {
       return work.get();

@@ -123,8 +123,8 @@ public final class StoredItems {
     int[] positions = new int[order.length];
     IntStream.range(0, order.length).forEach(position -> positions[order[position]] = position);
     int number = 0;
-    for (StoredOrigins.Page one : stored.pages()) {
-      OriginPage page = new OriginPage(blobs.apply(one.blob()));
+    for (StoredOrigins.Page storedPage : stored.pages()) {
+      OriginPage page = new OriginPage(blobs.apply(storedPage.blob()));
       for (int index = 0; index < page.items(); index++) {
         receiver.add(positions[number++], page.get(index));
       }

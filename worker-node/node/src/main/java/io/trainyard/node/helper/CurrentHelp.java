@@ -78,6 +78,6 @@ public final class CurrentHelp {
   public Optional<String> helpedRun() {
     return Optional.ofNullable(session)
         .filter(HelperSession::isWorking)
-        .map(one -> one.runToHelp().runId());
+        .map(session -> session.runToHelp().runId());
   }
 }

@@ -35,7 +35,7 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
             .collect(Collectors.groupingBy(ComputerWork::computer));
     return new ComputerList(
         all.entrySet().stream()
-            .map(one -> view(one.getValue(), help.getOrDefault(one.getKey(), List.of())))
+            .map(entry -> view(entry.getValue(), help.getOrDefault(entry.getKey(), List.of())))
             .sorted(Comparator.comparing(computer -> !computer.hasMaster()))
             .toList());
   }

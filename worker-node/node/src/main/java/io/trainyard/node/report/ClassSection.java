@@ -37,7 +37,7 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
 
   List<Figures> figures() {
     long largest = all.stream().mapToLong(ClassFigures::items).max().orElseThrow();
-    return all.stream().map(one -> figuresOf(one, largest)).toList();
+    return all.stream().map(figures -> figuresOf(figures, largest)).toList();
   }
 
   private static Figures figuresOf(ClassFigures one, long largest) {
@@ -70,7 +70,7 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
     if (counted == null || size > MOST_IN_MATRIX || confusion.size() != size) {
       return null;
     }
-    int longest = all.stream().mapToInt(one -> one.name().length()).max().orElseThrow();
+    int longest = all.stream().mapToInt(figures -> figures.name().length()).max().orElseThrow();
     return new Matrix(
         Words.amount((double) counted.items()),
         size,

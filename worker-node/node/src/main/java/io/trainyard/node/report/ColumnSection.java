@@ -19,8 +19,9 @@ record ColumnSection(List<ColumnImportance> all, boolean ofNumber) {
 
   List<Bar> bars() {
     List<ColumnImportance> shown = all.stream().limit(MOST_COLUMNS).toList();
-    double end = shown.stream().mapToDouble(one -> one.loss() + one.noise()).max().orElseThrow();
-    return shown.stream().map(one -> bar(one, end)).toList();
+    double end =
+        shown.stream().mapToDouble(column -> column.loss() + column.noise()).max().orElseThrow();
+    return shown.stream().map(column -> bar(column, end)).toList();
   }
 
   private Bar bar(ColumnImportance one, double end) {

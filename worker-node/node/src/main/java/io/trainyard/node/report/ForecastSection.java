@@ -40,9 +40,10 @@ record ForecastSection(List<Series> series, List<Row> rows, String per) {
 
   private static String figures(ForecastChart chart, Assessment all, @Nullable ForecastSpan span) {
     SeriesSentences words = SeriesSentences.PLAIN;
-    for (SeriesScore one : all.series()) {
-      if (span != null && one.name().equals(chart.name())) {
-        return words.total(one, span).map(total -> total + " ").orElse("") + words.error(one, span);
+    for (SeriesScore series : all.series()) {
+      if (span != null && series.name().equals(chart.name())) {
+        return words.total(series, span).map(total -> total + " ").orElse("")
+            + words.error(series, span);
       }
     }
     return "";

@@ -31,7 +31,10 @@ record ItemCards(List<AssessedItem> items) {
     }
 
     List<ShownItem> similar() {
-      return item.similar().stream().map(ShownItem::new).filter(one -> one.png() != null).toList();
+      return item.similar().stream()
+          .map(ShownItem::new)
+          .filter(item -> item.png() != null)
+          .toList();
     }
 
     boolean hasSimilar() {

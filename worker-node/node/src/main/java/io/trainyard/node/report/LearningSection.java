@@ -54,7 +54,8 @@ record LearningSection(ReportContent content) {
 
   private List<Point> curve(Function<Metric.Epoch, @Nullable Double> value) {
     return content.epochs().stream()
-        .flatMap(one -> Stream.ofNullable(value.apply(one)).map(y -> new Point(one.epoch(), y)))
+        .flatMap(
+            epoch -> Stream.ofNullable(value.apply(epoch)).map(y -> new Point(epoch.epoch(), y)))
         .toList();
   }
 }

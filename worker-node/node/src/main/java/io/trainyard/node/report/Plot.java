@@ -96,7 +96,8 @@ final class Plot {
   List<Mark> legend() {
     Map<String, Mark> named = new LinkedHashMap<>();
     marks.forEach(
-        mark -> named.merge(mark.name(), mark, (one, next) -> one.radius() == null ? one : next));
+        mark ->
+            named.merge(mark.name(), mark, (first, next) -> first.radius() == null ? first : next));
     return List.copyOf(named.values());
   }
 

@@ -43,7 +43,7 @@ record SetupSection(ReportContent content) {
 
   List<Setting> additional() {
     return content.run().hyperparameters().additional().entrySet().stream()
-        .map(one -> new Setting(label(one.getKey()), text(one.getValue())))
+        .map(entry -> new Setting(label(entry.getKey()), text(entry.getValue())))
         .toList();
   }
 

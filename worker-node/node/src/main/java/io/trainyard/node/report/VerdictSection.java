@@ -77,7 +77,7 @@ record VerdictSection(ReportContent content) {
   }
 
   List<Advice> nextSteps() {
-    return findings().filter(one -> !one.leadsTheVerdict()).map(this::advice).toList();
+    return findings().filter(finding -> !finding.leadsTheVerdict()).map(this::advice).toList();
   }
 
   boolean hasNextSteps() {

@@ -73,7 +73,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
       return List.of(end(last));
     }
     List<ActiveTrial> paused =
-        active.stream().filter(one -> one.run().phase() instanceof RunPhase.Paused).toList();
+        active.stream().filter(trial -> trial.run().phase() instanceof RunPhase.Paused).toList();
     return switch (search.phase()) {
       case RUNNING, FINISHING ->
           starts.isEmpty() && isTimeUsedUp() ? requests(paused, TrialControls::finish) : starts;

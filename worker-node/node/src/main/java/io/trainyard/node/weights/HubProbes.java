@@ -55,7 +55,7 @@ final class HubProbes {
 
   private static Optional<String> noWayWithin(Duration time, Optional<WeightsFetch> fetch) {
     return fetch
-        .flatMap(one -> one.failureWithin(time))
+        .flatMap(attempt -> attempt.failureWithin(time))
         .filter(failed -> failed.cause() == WeightsFetch.Cause.NO_WAY)
         .map(WeightsFetch.Status.Failed::sentence);
   }

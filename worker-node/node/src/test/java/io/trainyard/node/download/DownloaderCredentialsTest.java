@@ -31,7 +31,7 @@ class DownloaderCredentialsTest extends DownloaderFixture {
 
     assertThat(server.requests)
         .hasSize(2)
-        .allMatch(one -> one.contains("Authorization: Bearer hf_secret"));
+        .allMatch(request -> request.contains("Authorization: Bearer hf_secret"));
     assertThat(other.requests).singleElement().asString().doesNotContain("secret");
   }
 

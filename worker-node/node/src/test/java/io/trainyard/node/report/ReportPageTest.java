@@ -73,7 +73,7 @@ class ReportPageTest {
   void aReportOfClassesHasEverySection() throws Exception {
     Document page = parse(plain.content(false));
 
-    assertThat(all(page, "section").map(one -> one.getAttribute("id")))
+    assertThat(all(page, "section").map(element -> element.getAttribute("id")))
         .containsExactly(
             "verdict",
             "findings",
@@ -95,7 +95,7 @@ class ReportPageTest {
             "for 25 % of the items",
             "Shown among the mistakes: word, line 1.");
     assertThat(all(page, "article")).hasSize(2);
-    assertThat(all(page, "meta").map(one -> one.getAttribute("content")))
+    assertThat(all(page, "meta").map(element -> element.getAttribute("content")))
         .anyMatch(policy -> policy.startsWith("default-src 'none';"));
   }
 
@@ -166,7 +166,7 @@ class ReportPageTest {
             "The largest errors.",
             "7 of the labels; here are the first 1.",
             "test item 4");
-    assertThat(all(page, "polyline").map(one -> one.getAttribute("points")))
+    assertThat(all(page, "polyline").map(element -> element.getAttribute("points")))
         .containsExactly("0,44 480,4 ");
   }
 
@@ -183,14 +183,14 @@ class ReportPageTest {
 
     Document page = parse(new ReportContent(full.run(), null, null, clips, List.of()));
 
-    assertThat(all(page, "path").map(one -> one.getAttribute("d")))
+    assertThat(all(page, "path").map(element -> element.getAttribute("d")))
         .filteredOn(bars -> bars.startsWith("M0 0v40M1 19v1"))
         .hasSize(12);
-    assertThat(all(page, "audio").map(one -> one.getAttribute("src")))
+    assertThat(all(page, "audio").map(element -> element.getAttribute("src")))
         .hasSize(4)
         .containsOnly("data:audio/wav;base64," + clip.wav());
     assertThat(text(page)).contains("only the first clips can be played");
-    assertThat(all(page, "meta").map(one -> one.getAttribute("content")))
+    assertThat(all(page, "meta").map(element -> element.getAttribute("content")))
         .anyMatch(policy -> policy.contains("media-src data:;"));
   }
 
@@ -234,7 +234,7 @@ class ReportPageTest {
   void aForecastHasAChoiceOfSeriesWithTheirRanges() throws Exception {
     Document page = parse(plain.forecast());
 
-    assertThat(all(page, "input").map(one -> one.hasAttribute("checked")))
+    assertThat(all(page, "input").map(element -> element.hasAttribute("checked")))
         .containsExactly(true, false);
     assertThat(all(page, "polygon")).hasSize(4);
     assertThat(text(page))
@@ -263,7 +263,8 @@ class ReportPageTest {
     Document page = parse(new SampleReports(() -> name, () -> 0.5).content(false));
 
     assertThat(all(page, "dt").map(Element::getTextContent)).contains(name);
-    assertThat(all(page, "img").map(one -> one.getAttribute("alt"))).contains(name + ", line 1");
+    assertThat(all(page, "img").map(element -> element.getAttribute("alt")))
+        .contains(name + ", line 1");
   }
 
   @Test
@@ -291,7 +292,9 @@ class ReportPageTest {
   }
 
   private static List<String> structure(Document page) {
-    return all(page, "*").map(one -> one.getTagName() + one.getAttributes().getLength()).toList();
+    return all(page, "*")
+        .map(element -> element.getTagName() + element.getAttributes().getLength())
+        .toList();
   }
 
   private static Stream<Element> all(Document page, String tag) {

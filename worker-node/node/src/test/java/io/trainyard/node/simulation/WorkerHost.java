@@ -60,7 +60,7 @@ final class WorkerHost implements SimulatedHost {
   List<VirtualProcess> supersededProcesses() {
     long newest = cluster.brokerJournal().registry().incarnation(id).orElse(-1);
     return announced.entrySet().stream()
-        .filter(one -> one.getValue().owner().incarnation() < newest)
+        .filter(entry -> entry.getValue().owner().incarnation() < newest)
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -101,8 +101,8 @@ final class SqliteLogWriter implements LogWriter {
       remove(batch.size(), batch.size() == MAX_BATCH ? Duration.ZERO : linger);
     } catch (RuntimeException e) {
       long now = System.nanoTime();
-      List<Waiting> expired = batch.stream().takeWhile(one -> now - one.deadline >= 0).toList();
-      expired.forEach(one -> one.offset.completeExceptionally(e));
+      List<Waiting> expired = batch.stream().takeWhile(entry -> now - entry.deadline >= 0).toList();
+      expired.forEach(entry -> entry.offset.completeExceptionally(e));
       remove(expired.size(), expired.size() == MAX_BATCH ? Duration.ZERO : RETRY_DELAY);
     }
   }
@@ -152,7 +152,7 @@ final class SqliteLogWriter implements LogWriter {
       waiting.clear();
     }
     thread.shutdownNow();
-    left.forEach(one -> one.offset.completeExceptionally(new LogException("closed", null)));
-    left.forEach(one -> one.decided.countDown());
+    left.forEach(entry -> entry.offset.completeExceptionally(new LogException("closed", null)));
+    left.forEach(entry -> entry.decided.countDown());
   }
 }

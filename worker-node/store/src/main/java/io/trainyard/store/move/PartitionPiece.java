@@ -41,7 +41,9 @@ final class PartitionPiece implements Piece {
   static List<PartitionPiece> allOf(RecordLog source, LogRestorer restorer) {
     try (LogReader reader = source.reader("move", Reading.CATCH_UP)) {
       reader.assign(MOVED);
-      return MOVED.stream().map(one -> new PartitionPiece(one, reader, restorer)).toList();
+      return MOVED.stream()
+          .map(partition -> new PartitionPiece(partition, reader, restorer))
+          .toList();
     }
   }
 

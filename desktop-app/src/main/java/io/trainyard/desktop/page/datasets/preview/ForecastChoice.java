@@ -56,7 +56,7 @@ public final class ForecastChoice {
 
   static Optional<DataWarning> warning(UploadPreview preview, ImportNote note) {
     return preview.dataWarnings().stream()
-        .filter(one -> one.code().equals(note.name()))
+        .filter(warning -> warning.code().equals(note.name()))
         .findFirst();
   }
 

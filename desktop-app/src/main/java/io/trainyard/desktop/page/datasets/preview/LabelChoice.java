@@ -118,7 +118,7 @@ final class LabelChoice extends HBox {
       kind.getItems().setAll(answers);
     }
     answers.stream()
-        .filter(one -> one.kind() == kindOf(preview) && !one.counts())
+        .filter(answer -> answer.kind() == kindOf(preview) && !answer.counts())
         .forEach(kind::setValue);
     Horizon horizon = preview.horizon();
     stepsLine.setVisible(horizon != null);
@@ -131,9 +131,10 @@ final class LabelChoice extends HBox {
     // A table of times and one number can only be forecast.
     if (preview.horizon() == null
         || (preview.tableColumns().size() > 2 && !ForecastChoice.isStacked(preview))) {
-      for (LabelKind one : LabelKind.values()) {
+      for (LabelKind labelKind : LabelKind.values()) {
         answers.add(
-            new Answer(one, /* counts= */ false, texts.get("datasets.predict." + one.word())));
+            new Answer(
+                labelKind, /* counts= */ false, texts.get("datasets.predict." + labelKind.word())));
       }
     }
     ForecastChoice.offered(preview)

@@ -223,7 +223,7 @@ final class SeriesCard extends VBox {
   private void showRefusal() {
     Optional<UploadPreviewViewModel.ControlError> error = viewModel.error().get();
     refusal.setVisible(asked && error.isPresent());
-    error.ifPresent(one -> refusal.setText(one.text()));
+    error.ifPresent(problem -> refusal.setText(problem.text()));
     asked &= error.isEmpty();
   }
 
@@ -259,7 +259,8 @@ final class SeriesCard extends VBox {
   }
 
   private void show() {
-    SeriesPreview series = viewModel.upload().get().map(one -> one.preview().series()).orElse(null);
+    SeriesPreview series =
+        viewModel.upload().get().map(staged -> staged.preview().series()).orElse(null);
     setVisible(series != null);
     if (series == null || viewModel.busy().get()) {
       return;

@@ -55,13 +55,15 @@ final class UploadWarnings extends VBox {
     getChildren()
         .setAll(
             preview.warnings().stream()
-                .filter(one -> isImportant(one, preview) && !rivals.contains(one))
-                .map(one -> line(one, preview))
+                .filter(warning -> isImportant(warning, preview) && !rivals.contains(warning))
+                .map(warning -> line(warning, preview))
                 .toList());
     preview.warnings().stream()
-        .filter(one -> !isImportant(one, preview))
+        .filter(warning -> !isImportant(warning, preview))
         .forEach(
-            one -> getChildren().add(LabelFactory.wrapped(texts.importNotes().of(one), "caption")));
+            warning ->
+                getChildren()
+                    .add(LabelFactory.wrapped(texts.importNotes().of(warning), "caption")));
     if (!rivals.isEmpty()) {
       getChildren().add(0, futureOrRows(preview));
     }
@@ -129,7 +131,7 @@ final class UploadWarnings extends VBox {
     HBox line = LabelFactory.line(12, text);
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
-    remedy.ifPresent(one -> line.getChildren().add(button(one, preview)));
+    remedy.ifPresent(offered -> line.getChildren().add(button(offered, preview)));
     (ImportNote.onlyInforms(sentence) ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
     return line;
   }

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 public record HolidayOption(String calendar, List<String> dates) {
   public static HolidayOption of(String text) {
     List<String> parts =
-        Stream.of(text.split("[,;\\n]")).map(String::strip).filter(one -> !one.isEmpty()).toList();
+        Stream.of(text.split("[,;\\n]"))
+            .map(String::strip)
+            .filter(part -> !part.isEmpty())
+            .toList();
     return parts.isEmpty() || Character.isDigit(parts.get(0).charAt(0))
         ? new HolidayOption("", parts)
         : new HolidayOption(parts.get(0).toUpperCase(Locale.ROOT), parts.subList(1, parts.size()));
@@ -27,7 +30,7 @@ public record HolidayOption(String calendar, List<String> dates) {
 
   public String text() {
     return Stream.concat(Stream.of(calendar), dates.stream())
-        .filter(one -> !one.isEmpty())
+        .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(","));
   }
 }

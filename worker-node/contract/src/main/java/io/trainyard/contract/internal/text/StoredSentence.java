@@ -29,8 +29,9 @@ public final class StoredSentence {
         ARGUMENT
             .matcher(Pattern.quote(template))
             .replaceAll(
-                one ->
-                    Matcher.quoteReplacement(isNumber(one) ? "\\E(\\d{1,18})\\Q" : "\\E(.+?)\\Q"));
+                match ->
+                    Matcher.quoteReplacement(
+                        isNumber(match) ? "\\E(\\d{1,18})\\Q" : "\\E(.+?)\\Q"));
     pattern = Pattern.compile(expression, Pattern.DOTALL);
   }
 
@@ -39,8 +40,8 @@ public final class StoredSentence {
     return ARGUMENT
         .matcher(template)
         .replaceAll(
-            one ->
-                Matcher.quoteReplacement(String.valueOf(values[Integer.parseInt(one.group(1))])));
+            match ->
+                Matcher.quoteReplacement(String.valueOf(values[Integer.parseInt(match.group(1))])));
   }
 
   /** The whole numbers and texts in the order of the sentence; empty if it is another one. */

@@ -66,7 +66,7 @@ public final class Holidays {
   private Optional<PublicHolidays.Name> find(LocalDate date) {
     String name = own.get(date);
     if (name == null) {
-      return Optional.ofNullable(calendar).map(one -> one.nameOf(date));
+      return Optional.ofNullable(calendar).map(holidays -> holidays.nameOf(date));
     }
     return name.equalsIgnoreCase(NO_HOLIDAY)
         ? Optional.empty()

@@ -94,16 +94,16 @@ final class PublicHolidays {
         .getCalendarHierarchy()
         .getChildren()
         .forEach(
-            (id, one) ->
+            (id, region) ->
                 names.put(
                     country + "-" + id.toUpperCase(Locale.ROOT),
-                    one.getDescription(Locale.ENGLISH)));
+                    region.getDescription(Locale.ENGLISH)));
     return names;
   }
 
   String namedRegions() {
     return regions().entrySet().stream()
-        .map(one -> one.getKey() + " (" + one.getValue() + ")")
+        .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
         .collect(Collectors.joining(", "));
   }
 
@@ -120,7 +120,7 @@ final class PublicHolidays {
         names.merge(
             holiday.getActualDate(),
             new Name(holiday.getPropertiesKey(), holiday.getDescription(Locale.ENGLISH)),
-            (one, other) -> one.equals(SUBSTITUTE) ? other : one);
+            (first, other) -> first.equals(SUBSTITUTE) ? other : first);
         names.putIfAbsent(holiday.getDate(), SUBSTITUTE);
       }
     }

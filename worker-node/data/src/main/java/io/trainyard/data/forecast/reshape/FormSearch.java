@@ -66,7 +66,9 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
       model.source().inputs().forEach(input -> taken.add(input.column()));
     }
     return head.columns().stream()
-        .filter(one -> !TableHead.isEmpty(one) && taken.stream().noneMatch(name -> is(one, name)))
+        .filter(
+            column ->
+                !TableHead.isEmpty(column) && taken.stream().noneMatch(name -> is(column, name)))
         .toList();
   }
 
@@ -83,7 +85,8 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
   /** Whether the times are dates already, and not just years or counters. */
   boolean hasDates() {
     List<TableColumn> time = time();
-    return time.size() > 1 || time.stream().anyMatch(one -> ForecastColumns.hasDates(head, one));
+    return time.size() > 1
+        || time.stream().anyMatch(column -> ForecastColumns.hasDates(head, column));
   }
 
   /** Whether the times of the model are years or counters, which newer rows must have, too. */

@@ -110,7 +110,7 @@ record NamedPeriod(Length length, LocalDate start) {
   static boolean fillYear(Stream<String> cells) {
     Set<NamedPeriod> all =
         cells.map(NamedPeriod::withoutYear).flatMap(Optional::stream).collect(Collectors.toSet());
-    return all.size() >= (all.stream().allMatch(one -> one.length == Length.QUARTER) ? 4 : 8);
+    return all.size() >= (all.stream().allMatch(period -> period.length == Length.QUARTER) ? 4 : 8);
   }
 
   static boolean isYear(String cell) {

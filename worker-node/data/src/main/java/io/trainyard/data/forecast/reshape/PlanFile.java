@@ -35,7 +35,8 @@ final class PlanFile {
     try (ProfiledTable plan = open(upload, history.table().layout().names())) {
       int[] places = plan.layout().find(history.table().layout().names());
       return history.columns().stream()
-          .filter(one -> one.use() == ColumnUse.NUMBER && !isFilled(plan, places[one.index()]))
+          .filter(
+              column -> column.use() == ColumnUse.NUMBER && !isFilled(plan, places[column.index()]))
           .map(TableColumn::name)
           .toList();
     }
@@ -75,7 +76,7 @@ final class PlanFile {
             table.forEach(out);
             List<Function<List<String>, String>> cells =
                 history.head().columns().stream()
-                    .map(one -> cell(one, plan, places[one.index()]))
+                    .map(column -> cell(column, plan, places[column.index()]))
                     .toList();
             plan.forEach(row -> out.add(cells.stream().map(cell -> cell.apply(row)).toList()));
           });

@@ -190,7 +190,11 @@ public final class TableForms implements Closeable {
         : now.most(column, 1, cell -> Double.isNaN(parser.parse(cell)))) {
       String cell =
           Words.printable(
-              now.head().cells(column).filter(one -> !one.isEmpty()).findFirst().orElse(""));
+              now.head()
+                  .cells(column)
+                  .filter(candidate -> !candidate.isEmpty())
+                  .findFirst()
+                  .orElse(""));
       throw DatasetErrors.invalidOption(
           "timeColumn", ReasonCode.FORECAST_UNREAD_TIME, column.name(), cell);
     }

@@ -52,7 +52,7 @@ final class TimeForms {
     return (asked != null || table.hasDates() ? table.time() : table.free())
         .stream()
             .filter(table.free()::contains)
-            .flatMap(one -> periods(table, one).stream())
+            .flatMap(column -> periods(table, column).stream())
             .findFirst();
   }
 
@@ -67,7 +67,10 @@ final class TimeForms {
         .head()
         .cells(column)
         .forEach(
-            cell -> parser.apply(cell).ifPresent(one -> examples.putIfAbsent(one.length(), cell)));
+            cell ->
+                parser
+                    .apply(cell)
+                    .ifPresent(period -> examples.putIfAbsent(period.length(), cell)));
     NamedPeriod.Length length = examples.firstKey();
     String example = examples.firstEntry().getValue();
     String start = parser.apply(example).orElseThrow().start().toString();
@@ -85,10 +88,14 @@ final class TimeForms {
             names,
             cells -> {
               Optional<NamedPeriod> period = parser.apply(cells.get(column.index()));
-              return examples.size() > 1 && period.filter(one -> one.length() == length).isEmpty()
+              return examples.size() > 1
+                      && period.filter(parsed -> parsed.length() == length).isEmpty()
                   ? List.of()
                   : List.of(
-                      with(cells, column, period.map(one -> one.start().toString()).orElse("")));
+                      with(
+                          cells,
+                          column,
+                          period.map(parsed -> parsed.start().toString()).orElse("")));
             },
             Map.of("timeColumn", column.name()),
             DataWarning.of(note, Map.of(), column.name(), example, start)));
@@ -116,9 +123,13 @@ final class TimeForms {
   static Optional<TableReshape> yearAndPart(FormSearch table) {
     List<TableColumn> free = table.hasDates() || table.countsSteps() ? List.of() : table.free();
     TableColumn year =
-        first(free, one -> table.most(one, 1, cell -> cell.isEmpty() || NamedPeriod.isYear(cell)));
+        first(
+            free,
+            column -> table.most(column, 1, cell -> cell.isEmpty() || NamedPeriod.isYear(cell)));
     TableColumn part =
-        first(free, one -> table.most(one, 0.9, cell -> NamedPeriod.withoutYear(cell).isPresent()));
+        first(
+            free,
+            column -> table.most(column, 0.9, cell -> NamedPeriod.withoutYear(cell).isPresent()));
     if (year == null
         || part == null
         || (table.model() == null && !NamedPeriod.fillYear(table.head().cells(part).distinct()))) {
@@ -129,7 +140,7 @@ final class TimeForms {
         cells -> {
           latest[0] = cells.get(year.index()).isEmpty() ? latest[0] : cells.get(year.index());
           return NamedPeriod.of(cells.get(part.index()) + " " + latest[0])
-              .map(one -> one.start().toString())
+              .map(period -> period.start().toString())
               .orElse("");
         };
     return Optional.of(joined(table, List.of(year, part), TimeParts.NAME, time));
@@ -138,7 +149,8 @@ final class TimeForms {
   /** The times of receipts stay apart from their dates, unless the user asks for hours. */
   static Optional<TableReshape> dateAndHour(FormSearch table) {
     List<TableColumn> date = table.hasDates() ? table.time() : List.of();
-    TableColumn hour = first(table.free(), one -> !date.contains(one) && isClock(table, one));
+    TableColumn hour =
+        first(table.free(), column -> !date.contains(column) && isClock(table, column));
     if (hour == null
         || date.isEmpty()
         || table.head().cells(date.get(0)).anyMatch(AFTER_MIDNIGHT.asPredicate())) {
@@ -214,8 +226,8 @@ final class TimeForms {
     BiFunction<List<String>, String, List<String>> row =
         (cells, first) ->
             table.head().columns().stream()
-                .filter(one -> parts.indexOf(one) < 1)
-                .map(one -> parts.contains(one) ? first : cells.get(one.index()))
+                .filter(column -> parts.indexOf(column) < 1)
+                .map(column -> parts.contains(column) ? first : cells.get(column.index()))
                 .toList();
     String last = parts.get(parts.size() - 1).name();
     String all = String.join(", ", parts.stream().map(TableColumn::name).toList());

@@ -58,14 +58,14 @@ final class WideForms {
     List<TableColumn> parts =
         columns(table, column -> NamedPeriod.withoutYear(top.get(column.index())).isPresent());
     boolean years =
-        table.free().stream().anyMatch(one -> table.most(one, 0.8, NamedPeriod::isYear));
+        table.free().stream().anyMatch(column -> table.most(column, 0.8, NamedPeriod::isYear));
     boolean whole = table.model() != null || NamedPeriod.fillYear(top.stream());
     List<TableColumn> across = years && whole && parts.size() > times.size() ? parts : times;
     boolean values =
         table.head().rows().stream()
             .skip(named ? 0 : 1)
             .limit(1)
-            .anyMatch(row -> across.stream().allMatch(one -> isTime(row.get(one.index()))));
+            .anyMatch(row -> across.stream().allMatch(column -> isTime(row.get(column.index()))));
     if (!open
         || across.size() < (table.model() == null ? 3 : 1)
         || (values && (across.size() > 1 || across.get(0).use() == ColumnUse.DATE))) {
@@ -85,7 +85,7 @@ final class WideForms {
     List<TableColumn> free = table.free();
     return table.head().columns().stream()
         .filter(test)
-        .filter(one -> TableHead.isEmpty(one) || free.contains(one))
+        .filter(column -> TableHead.isEmpty(column) || free.contains(column))
         .toList();
   }
 
@@ -104,11 +104,11 @@ final class WideForms {
     List<String> top = table.names();
     List<TableColumn> others =
         table.free().stream()
-            .filter(one -> !time.contains(one) && !top.get(one.index()).isEmpty())
-            .filter(one -> !TotalsRowDetection.isTotal(one.name()))
+            .filter(column -> !time.contains(column) && !top.get(column.index()).isEmpty())
+            .filter(column -> !TotalsRowDetection.isTotal(column.name()))
             .toList();
     List<TableColumn> numbers =
-        others.stream().filter(one -> one.use() == ColumnUse.NUMBER).toList();
+        others.stream().filter(column -> column.use() == ColumnUse.NUMBER).toList();
     boolean asked = (ALL.equals(label) || VALUE.equals(label)) && table.named(label).isEmpty();
     boolean wide =
         table.model() != null
@@ -143,19 +143,19 @@ final class WideForms {
     ReadingOptions asked = table.options().series().reading();
     long times =
         head.rows().stream()
-            .map(row -> time.stream().map(one -> row.get(one.index())).toList())
+            .map(row -> time.stream().map(column -> row.get(column.index())).toList())
             .distinct()
             .count();
     Stream<List<String>> measures =
         numbers.stream()
             .map(
-                one ->
+                column ->
                     MEASURE
-                        .matcher(one.name().toLowerCase(Locale.ROOT))
+                        .matcher(column.name().toLowerCase(Locale.ROOT))
                         .results()
                         .map(MatchResult::group)
                         .toList());
-    return numbers.stream().filter(one -> one.profile().varies()).count() > 1
+    return numbers.stream().filter(column -> column.profile().varies()).count() > 1
         && (asked == null || asked.combine() != ReadingOptions.Combine.COUNT)
         && times >= 0.95 * head.rows().size()
         && measures.distinct().count() == 1;
@@ -171,7 +171,9 @@ final class WideForms {
     int[] kept =
         table.head().columns().stream()
             .filter(
-                one -> !across.contains(one) && !TotalsRowDetection.isTotal(top.get(one.index())))
+                column ->
+                    !across.contains(column)
+                        && !TotalsRowDetection.isTotal(top.get(column.index())))
             .mapToInt(TableColumn::index)
             .toArray();
     BiFunction<List<String>, List<String>, List<String>> row =
@@ -186,10 +188,10 @@ final class WideForms {
         cells ->
             across.stream()
                 .map(
-                    one ->
+                    column ->
                         List.of(
-                            top.get(one.index()),
-                            FLAGS.matcher(cells.get(one.index())).replaceFirst("")))
+                            top.get(column.index()),
+                            FLAGS.matcher(cells.get(column.index())).replaceFirst("")))
                 .filter(pair -> !pair.get(1).isEmpty() && !cells.equals(top))
                 .map(pair -> row.apply(cells, pair))
                 .toList(),

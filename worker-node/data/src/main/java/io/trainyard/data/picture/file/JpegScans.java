@@ -19,7 +19,9 @@ final class JpegScans {
   /** Rejects files that would occupy the decoder for very long. */
   static void check(byte[] file) throws UnreadablePictureException {
     long scans =
-        JpegSegment.in(file).filter(one -> one.marker() == JpegSegment.START_OF_SCAN).count();
+        JpegSegment.in(file)
+            .filter(segment -> segment.marker() == JpegSegment.START_OF_SCAN)
+            .count();
     if (scans > MAX_SCANS) {
       throw new UnreadablePictureException(
           "is a JPEG with more than " + MAX_SCANS + " scans: export it again");

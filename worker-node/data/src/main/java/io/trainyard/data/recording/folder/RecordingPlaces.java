@@ -29,7 +29,7 @@ final class RecordingPlaces {
     layout.interpret();
     // A few folders of recordings can have further ones in them.
     long inClass =
-        recordings.stream().filter(one -> layout.find(one).className().isPresent()).count();
+        recordings.stream().filter(path -> layout.find(path).className().isPresent()).count();
     this.classFolders = Shares.isMost(inClass, recordings.size());
     this.severalStems = recordings.stream().map(RecordingPlaces::stem).distinct().count() > 1;
   }
@@ -43,8 +43,8 @@ final class RecordingPlaces {
     }
     Optional<String> name =
         Stream.of(severalStems || !known.isEmpty() ? stem(recording) : "", name(recording))
-            .filter(one -> !one.isEmpty() && ClassNumbering.isValidName(one))
-            .filter(one -> known.isEmpty() || known.contains(one))
+            .filter(candidate -> !candidate.isEmpty() && ClassNumbering.isValidName(candidate))
+            .filter(candidate -> known.isEmpty() || known.contains(candidate))
             .findFirst();
     return new SensorArchive.Place(new SplitAndClass(place.split(), Optional.empty()), name);
   }

@@ -128,7 +128,7 @@ public final class SensorArchive implements Closeable {
     try {
       List<Sensor> sensors =
           group.sensors().entrySet().stream()
-              .map(one -> sensor(one.getKey(), one.getValue(), outer, unpacker, copy))
+              .map(entry -> sensor(entry.getKey(), entry.getValue(), outer, unpacker, copy))
               .toList();
       String path = group.path().whole();
       visitor.recording(path.isEmpty() ? files.name() : outer + Words.safe(path), place, sensors);

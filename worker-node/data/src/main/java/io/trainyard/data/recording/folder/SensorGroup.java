@@ -66,7 +66,9 @@ record SensorGroup(
                     List.of(),
                     sensors.size())));
     Set<ArchivePath> taken =
-        byName.values().stream().flatMap(one -> one.values().stream()).collect(Collectors.toSet());
+        byName.values().stream()
+            .flatMap(sensors -> sensors.values().stream())
+            .collect(Collectors.toSet());
     groups.add(ofFolder(folder, files.stream().filter(f -> !taken.contains(f)).toList(), named));
     return groups;
   }

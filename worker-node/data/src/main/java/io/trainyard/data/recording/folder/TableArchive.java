@@ -154,7 +154,8 @@ public final class TableArchive implements Closeable {
                 Comparator.<Entry>comparingInt(table -> table.pair().length())
                     .thenComparingInt(Entry::format));
     if (pair.isPresent()) {
-      keep(one -> one.pair().equals(pair.get().pair()) && one.format() == pair.get().format());
+      keep(
+          entry -> entry.pair().equals(pair.get().pair()) && entry.format() == pair.get().format());
       return this;
     }
     tables.forEach(table -> layout.add(table.path()));
@@ -213,7 +214,7 @@ public final class TableArchive implements Closeable {
     // Names such as test_01.csv count the trials of an experiment.
     boolean named =
         tables.size() <= Split.values().length
-            && tables.stream().anyMatch(one -> splitOf(one).equals(Optional.of(place.split())));
+            && tables.stream().anyMatch(entry -> splitOf(entry).equals(Optional.of(place.split())));
     return named
         ? new SplitAndClass(splitOf(table).orElse(place.split()), Optional.empty())
         : place;

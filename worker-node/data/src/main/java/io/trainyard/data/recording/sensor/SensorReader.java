@@ -67,7 +67,7 @@ public final class SensorReader implements SensorArchive.Visitor {
         }
       }
     }
-    String named = place.classInName().filter(one -> classesByName).orElse("");
+    String named = place.classInName().filter(candidate -> classesByName).orElse("");
     nameUsed |= !named.isEmpty() && !recording.hasLabels();
     recording.sendTo(sink, named);
   }
@@ -84,7 +84,8 @@ public final class SensorReader implements SensorArchive.Visitor {
   private RecordingContext context(Place place, List<String> columns) {
     boolean labelled =
         context.options().label() == null
-            ? columns.stream().anyMatch(one -> RoleNames.isLabel(one) || RoleNames.mayBeLabel(one))
+            ? columns.stream()
+                .anyMatch(column -> RoleNames.isLabel(column) || RoleNames.mayBeLabel(column))
             : context.findsLabelIn(columns);
     labelFound |= labelled;
     SplitAndClass folders = place.ofFolders();

@@ -56,7 +56,7 @@ record PcmLayout(int width, int shift) {
     return stated.width() < 3
         ? packed
         : Stream.of(packed, high, low)
-            .min(Comparator.comparingDouble(one -> one.roughness(start, stated.channels())))
+            .min(Comparator.comparingDouble(layout -> layout.roughness(start, stated.channels())))
             .orElseThrow();
   }
 

@@ -32,9 +32,9 @@ public record PartPath(ArchivePath path) {
     List<PartPath> paths =
         tables
             .map(PartPath::new)
-            .filter(one -> !one.isIgnored() && !one.path.file().endsWith(".txt"))
+            .filter(part -> !part.isIgnored() && !part.path.file().endsWith(".txt"))
             .toList();
-    return paths.stream().allMatch(one -> one.isPart() && one.hasNameOfPart())
+    return paths.stream().allMatch(part -> part.isPart() && part.hasNameOfPart())
         && paths.stream().map(PartPath::table).distinct().count() == 1;
   }
 

@@ -39,16 +39,20 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
     return table.options().split() != null
         ? NONE
         : read(table).stream()
-            .filter(one -> one.ids().certainty() != RepeatedIds.Certainty.NONE)
-            .min(Comparator.comparing(one -> one.ids().certainty()))
-            .map(one -> detected(table, one.column(), one.ids()))
+            .filter(candidate -> candidate.ids().certainty() != RepeatedIds.Certainty.NONE)
+            .min(Comparator.comparing(candidate -> candidate.ids().certainty()))
+            .map(candidate -> detected(table, candidate.column(), candidate.ids()))
             .orElse(NONE);
   }
 
   /** The columns without this one as an input, because new rows have other ids. */
   List<TableColumn> leftOutOf(TableScan table) {
     return table.columns().stream()
-        .map(one -> one.equals(column) && isDispensable(table, one) ? leftOut(one) : one)
+        .map(
+            candidate ->
+                candidate.equals(column) && isDispensable(table, candidate)
+                    ? leftOut(candidate)
+                    : candidate)
         .toList();
   }
 
@@ -92,7 +96,8 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
 
   private static void add(Row row, double label, List<Candidate> candidates) {
     if (!Double.isNaN(label)) {
-      candidates.forEach(one -> one.ids().add(row.cell(one.column().index()), label));
+      candidates.forEach(
+          candidate -> candidate.ids().add(row.cell(candidate.column().index()), label));
     }
   }
 

@@ -44,8 +44,8 @@ final class UnnamedCodes {
       throws IOException {
     List<TableColumn> candidates =
         table.columns().stream()
-            .filter(one -> CodeDetection.mayHaveCodes(one) && !table.isAskedInput(one))
-            .filter(one -> ColumnPreviews.of(one).distinct() >= FEWEST_CODES)
+            .filter(column -> CodeDetection.mayHaveCodes(column) && !table.isAskedInput(column))
+            .filter(column -> ColumnPreviews.of(column).distinct() >= FEWEST_CODES)
             .limit(MAX_CANDIDATES)
             .toList();
     List<double[]> rows = candidates.isEmpty() ? List.of() : read(table, candidates);
@@ -97,7 +97,7 @@ final class UnnamedCodes {
         .filter(row -> !Double.isNaN(row[column]))
         .forEach(row -> labels.computeIfAbsent(row[column], code -> new ArrayList<>()).add(row[0]));
     DoubleBinaryOperator difference =
-        (one, other) -> number ? Math.abs(one - other) : one == other ? 0 : 1;
+        (first, other) -> number ? Math.abs(first - other) : first == other ? 0 : 1;
     DoubleSummaryStatistics same = new DoubleSummaryStatistics();
     DoubleSummaryStatistics neighbours = new DoubleSummaryStatistics();
     List<Double> before = List.of();

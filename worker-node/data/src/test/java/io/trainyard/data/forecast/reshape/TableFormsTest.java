@@ -194,7 +194,7 @@ class TableFormsTest extends ForecastFixture {
     ParsedDataset dataset = read(products(), "horizon=7");
 
     assertThat(model(dataset).history())
-        .extracting(one -> one.id().get(0))
+        .extracting(series -> series.id().get(0))
         .containsExactly("apples", "pears");
     assertThat(codes(dataset)).contains("FORECAST_SERIES_ACROSS");
     assertThat(newer(model(dataset), "date,apples,pears\n2024-02-10,1,0\n").values())

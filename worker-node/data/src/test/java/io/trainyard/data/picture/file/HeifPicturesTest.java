@@ -175,7 +175,8 @@ class HeifPicturesTest {
 
       Optional<HeifFile> header = HeifFile.read(file);
 
-      header.ifPresent(one -> assertThat(one.columns() * one.rows()).isBetween(1L, one.pixels()));
+      header.ifPresent(
+          heif -> assertThat(heif.columns() * heif.rows()).isBetween(1L, heif.pixels()));
       read += header.isPresent() ? 1 : 0;
     }
     assertThat(read).isBetween(500, 4_900);

@@ -50,7 +50,7 @@ class PhoneJpegTest {
   void aProgressivePictureKeepsItsLowerLimitBehindStrayBytes() {
     byte[] huge = JPEG.clone();
     JpegSegment frame =
-        JpegSegment.in(huge).filter(one -> one.marker() == 0xC0).findFirst().orElseThrow();
+        JpegSegment.in(huge).filter(segment -> segment.marker() == 0xC0).findFirst().orElseThrow();
     ByteBuffer.wrap(huge)
         .put(frame.start() - 3, (byte) 0xC2)
         .putInt(frame.start() + 1, 9_000 << 16 | 12_000);

@@ -47,7 +47,7 @@ record MemberChoice(int stage, float boosted, float forest) {
     // Kish's effective number of items, which a rare class keeps small.
     double effective =
         Math.pow(DoubleStream.of(counts).sum(), 2)
-            / DoubleStream.of(counts).map(one -> one * one).sum();
+            / DoubleStream.of(counts).map(count -> count * count).sum();
     double price = items.isEmpty() ? 1 : CAUTION * error.applyAsDouble(equal) / effective;
     return IntStream.rangeClosed(0, STEPS)
         .boxed()
@@ -58,7 +58,9 @@ record MemberChoice(int stage, float boosted, float forest) {
                         forest ->
                             new MemberChoice(
                                 stage, (float) boosted / STEPS, (float) forest / STEPS)))
-        .min(Comparator.comparingDouble(one -> error.applyAsDouble(one) + price * one.inequality()))
+        .min(
+            Comparator.comparingDouble(
+                choice -> error.applyAsDouble(choice) + price * choice.inequality()))
         .orElseThrow();
   }
 

@@ -99,9 +99,9 @@ public record TreeBlend(
         (first, batch) -> {
           List<HeldOutAnswer> answers = ofAllFolds(choices, first, batch);
           FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputs());
-          answers.forEach(one -> flat.put(one.answer()));
+          answers.forEach(answer -> flat.put(answer.answer()));
           evaluator.add(batch, flat.array());
-          answers.stream().filter(one -> sampled.containsKey(one.index())).forEach(kept::add);
+          answers.stream().filter(answer -> sampled.containsKey(answer.index())).forEach(kept::add);
         });
     return evaluator.result();
   }
@@ -153,7 +153,7 @@ public record TreeBlend(
         held.stream()
             .collect(
                 Collectors.groupingBy(
-                    one -> (one.index() - first) / PIECE * folds() + one.fold(),
+                    answer -> (answer.index() - first) / PIECE * folds() + answer.fold(),
                     TreeMap::new,
                     Collectors.toList()));
     List<List<HeldOutAnswer>> pieces = List.copyOf(byPiece.values());
@@ -169,7 +169,8 @@ public record TreeBlend(
       List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage) {
     int fold = held.get(0).fold();
     int size = job.layout().itemShape().size();
-    int[] starts = held.stream().mapToInt(one -> (int) (one.index() - first) * size).toArray();
+    int[] starts =
+        held.stream().mapToInt(answer -> (int) (answer.index() - first) * size).toArray();
     Trees boosted = trees(fold, TreeKind.BOOSTED);
     Trees forest = trees(fold, TreeKind.FOREST);
     int[] counts = Arrays.copyOf(MemberAnswers.counts(boosted), lastStage.applyAsInt(fold) + 1);

@@ -147,7 +147,8 @@ final class AdditionReader {
 
   /** Datasets of texts and pictures also take tables. Only rows are named by numbers. */
   private boolean isOneItem(UploadedFile file, List<Addition> wanted) {
-    boolean namesRows = wanted.stream().anyMatch(one -> String.valueOf(one.item()).matches("\\d+"));
+    boolean namesRows =
+        wanted.stream().anyMatch(addition -> String.valueOf(addition.item()).matches("\\d+"));
     boolean isTable = namesRows || TABLE.matcher(file.name()).matches();
     return preparation.folderUse() == FolderUse.ITEM_FILES
         && !(isTable && preparation.textFileTable().isPresent())
@@ -207,7 +208,7 @@ final class AdditionReader {
     FileItems(UploadedFile file, List<Addition> additions) {
       this.file = file;
       this.name = file.name().substring(file.name().lastIndexOf('/') + 1);
-      additions.forEach(one -> wanted.put(one.item(), one));
+      additions.forEach(addition -> wanted.put(addition.item(), addition));
       additions.stream().map(Addition::item).filter(Objects::nonNull).forEach(unseen::add);
     }
 

@@ -35,8 +35,10 @@ final class CorrectedItems {
   CorrectedItems(StoredItems items, List<Correction> corrections) throws IOException {
     this.items = items;
     corrections.stream()
-        .filter(one -> one.index() == null)
-        .forEach(one -> candidates.put(key(path(one.file()), one.line()), new ArrayList<>()));
+        .filter(correction -> correction.index() == null)
+        .forEach(
+            correction ->
+                candidates.put(key(path(correction.file()), correction.line()), new ArrayList<>()));
     if (!candidates.isEmpty()) {
       items.forEachOrigin(this::note);
     }
@@ -102,11 +104,11 @@ final class CorrectedItems {
   private List<Found> best(List<Found> all, String file) {
     if (file.isEmpty()) {
       // Else a row that was left out could be taken for the same line of an added table.
-      return all.stream().filter(one -> one.file().isEmpty() || !hasUnnamedTable).toList();
+      return all.stream().filter(match -> match.file().isEmpty() || !hasUnnamedTable).toList();
     }
     return Stream.<Predicate<String>>of(
             file::equals, path -> path.endsWith("/" + file), path -> file.endsWith("/" + path))
-        .map(fits -> all.stream().filter(one -> fits.test(one.file())).toList())
+        .map(fits -> all.stream().filter(match -> fits.test(match.file())).toList())
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -114,13 +116,13 @@ final class CorrectedItems {
 
   private boolean arePieces(List<Found> found) {
     return DataKinds.of(items.manifest()).cutsFilesIntoPieces()
-        && found.stream().allMatch(one -> one.file().equals(found.get(0).file()));
+        && found.stream().allMatch(match -> match.file().equals(found.get(0).file()));
   }
 
   private int at(@Nullable String name, long index) {
     Split split =
         Stream.of(Split.values())
-            .filter(one -> one.name().equalsIgnoreCase(name))
+            .filter(candidate -> candidate.name().equalsIgnoreCase(name))
             .findFirst()
             .orElseThrow(
                 () -> invalid(FIELD, "An index needs its split: training, validation or test."));

@@ -54,15 +54,15 @@ final class VersionPlan {
     CorrectedItems finder = new CorrectedItems(base, corrections);
     // In the order of the items, so that each chunk is read once.
     Map<Integer, List<Correction>> byItem = new TreeMap<>();
-    for (Correction one : corrections) {
+    for (Correction correction : corrections) {
       finder
-          .positions(one)
-          .forEach(at -> byItem.computeIfAbsent(at, key -> new ArrayList<>()).add(one));
+          .positions(correction)
+          .forEach(at -> byItem.computeIfAbsent(at, key -> new ArrayList<>()).add(correction));
     }
     Map<Integer, Optional<String>> wishes = new TreeMap<>();
     byItem.forEach(
         (position, all) -> {
-          if (all.stream().map(one -> wish(one, position)).distinct().count() > 1) {
+          if (all.stream().map(correction -> wish(correction, position)).distinct().count() > 1) {
             throw invalid(
                 "corrections",
                 "There are different corrections for %s.",

@@ -33,17 +33,17 @@ final class HeldOutPredictions {
 
   /** Imported and older models have no stored answers, but some in their confusion matrix. */
   HeldOutPredictions(Assessment assessment, Optional<ModelAnswers> heldOut, ItemIndex items) {
-    assessment.doubtfulLabels().items().forEach(one -> add(one, /* doubtful= */ true, items));
-    assessment.mistakes().items().forEach(one -> add(one, /* doubtful= */ false, items));
+    assessment.doubtfulLabels().items().forEach(item -> add(item, /* doubtful= */ true, items));
+    assessment.mistakes().items().forEach(item -> add(item, /* doubtful= */ false, items));
     heldOut.ifPresent(
         all ->
             all.answers()
                 .forEach(
-                    one ->
+                    answer ->
                         add(
-                            one.position(),
-                            items.text(one.answer(), one.label()),
-                            all.metric().isShare() && !one.label().equals(one.answer()))));
+                            answer.position(),
+                            items.text(answer.answer(), answer.label()),
+                            all.metric().isShare() && !answer.label().equals(answer.answer()))));
     for (ConfusionCell cell :
         assessment.confusionMatrix().isPresent()
             ? assessment.confusion()
@@ -72,7 +72,7 @@ final class HeldOutPredictions {
   /** The positions of the items whose answers match, the most doubtful first. */
   IntStream matching(ItemFilter filter) {
     return ranked.entrySet().stream()
-        .filter(one -> matches(one.getValue(), filter))
+        .filter(entry -> matches(entry.getValue(), filter))
         .mapToInt(Map.Entry::getKey);
   }
 

@@ -67,7 +67,7 @@ public record ImprovementFinder(
                 Optional::isPresent,
                 child ->
                     child
-                        .map(one -> one.submission().parent())
+                        .map(candidate -> candidate.submission().parent())
                         .map(Lineage::runId)
                         .flatMap(registry::find))
             // Imported runs can name each other.
@@ -75,9 +75,10 @@ public record ImprovementFinder(
             .map(Optional::orElseThrow);
     Stream<Run> others =
         versions.stream()
-            .flatMap(id -> registry.newestFirst().filter(one -> id.equals(one.datasetId())));
+            .flatMap(
+                id -> registry.newestFirst().filter(candidate -> id.equals(candidate.datasetId())));
     return Stream.concat(ancestors, others)
-        .filter(one -> one.hasModel() && versions.contains(datasetOf(one)))
+        .filter(candidate -> candidate.hasModel() && versions.contains(datasetOf(candidate)))
         .findFirst();
   }
 

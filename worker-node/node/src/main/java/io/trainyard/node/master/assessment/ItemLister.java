@@ -95,7 +95,7 @@ final class ItemLister {
               answer.filter(HeldOutPredictions.Answer::doubtful).isPresent(),
               answer
                   .filter(any -> !brief)
-                  .map(one -> loader.similar(one.similar()))
+                  .map(stored -> loader.similar(stored.similar()))
                   .orElse(List.of())));
     }
     return all;

@@ -107,7 +107,7 @@ public record WaitReasons(
       return StateExplanation.of(
           workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
     }
-    if (up.stream().noneMatch(one -> canRead(one, run, datasetId))) {
+    if (up.stream().noneMatch(worker -> canRead(worker, run, datasetId))) {
       return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);

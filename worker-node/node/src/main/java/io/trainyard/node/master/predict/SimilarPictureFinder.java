@@ -40,9 +40,9 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
     }
     return nearest.stream()
         .map(
-            one ->
+            candidate ->
                 new AssessedItem.Place(
-                    one.split().name().toLowerCase(Locale.ROOT), one.index(), null))
+                    candidate.split().name().toLowerCase(Locale.ROOT), candidate.index(), null))
         .toList();
   }
 

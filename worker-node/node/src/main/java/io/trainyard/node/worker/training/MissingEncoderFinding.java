@@ -29,7 +29,8 @@ final class MissingEncoderFinding {
     return Stream.concat(
             Stream.of(weaker),
             others.stream()
-                .filter(one -> !one.code().equals(FindingCode.PRETRAINED_WOULD_HELP.name())))
+                .filter(
+                    finding -> !finding.code().equals(FindingCode.PRETRAINED_WOULD_HELP.name())))
         .limit(Finding.MAX_PER_RUN)
         .toList();
   }
