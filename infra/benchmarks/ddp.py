@@ -19,7 +19,7 @@ from networks import Layout, build
 
 BATCH = 128
 WARM_UP_STEPS = 4
-MOST_EPOCHS = 3
+MAX_EPOCHS = 3
 TIMED_STEPS = {"alone": 100, "allreduce": 8, "PowerSGD": 20, "local SGD": 200}
 LAYOUTS = {
     "mlp": Layout("mlp", 28, 28, 10, (512, 256)),
@@ -73,7 +73,7 @@ def time_to_accuracy(layout: Layout, data: Dataset, wanted: float) -> str:
     learned = [tensor for tensor in network.parameters() if tensor.requires_grad]
     optimizer = torch.optim.Adam(learned, fused=True)
     averager = PeriodicModelAverager(period=1)
-    order = torch.cat([torch.randperm(len(data.training)) for _ in range(MOST_EPOCHS)])
+    order = torch.cat([torch.randperm(len(data.training)) for _ in range(MAX_EPOCHS)])
     seconds = accuracy = 0.0
     for items in torch.split(order, BATCH * TIMED_STEPS["local SGD"]):
         distributed.barrier()

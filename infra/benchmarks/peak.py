@@ -6,7 +6,7 @@ import torch
 
 SIZES = (512, 1024, 2048)
 SECONDS_PER_SIZE = 0.4
-LEAST_PRODUCTS = 3
+MIN_PRODUCTS = 3
 
 
 def peak_gflops(threads: int) -> float:
@@ -18,7 +18,7 @@ def peak_gflops(threads: int) -> float:
 def _shortest_seconds(size: int) -> float:
     left, right, product = (torch.rand(size, size) for _ in range(3))
     times: list[float] = []
-    while len(times) < LEAST_PRODUCTS or sum(times) < SECONDS_PER_SIZE:
+    while len(times) < MIN_PRODUCTS or sum(times) < SECONDS_PER_SIZE:
         start = perf_counter()
         torch.mm(left, right, out=product)
         times.append(perf_counter() - start)

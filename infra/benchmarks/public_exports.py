@@ -15,7 +15,7 @@ import pandas
 import public_series
 from public_series import Split
 
-MOST_STORES = 10
+MAX_STORES = 10
 
 
 class Export(NamedTuple):
@@ -96,7 +96,7 @@ def cells(export: Export, folder: Path) -> pandas.DataFrame:
         file.write_bytes(content)
     rows = pandas.read_csv(file, dtype=str, keep_default_na=False, encoding="utf-8-sig")
     if export.store:
-        rows = rows[rows[export.store].isin(rows[export.store].unique()[:MOST_STORES])]
+        rows = rows[rows[export.store].isin(rows[export.store].unique()[:MAX_STORES])]
     return rows.set_axis(pandas.to_datetime(rows[export.time], format=export.dates).to_numpy())
 
 

@@ -96,7 +96,8 @@ class Changes:
         rows, delimiter = edited.rows(table)
         for row in rows:
             name = row.get("file", "").replace("\\", "/")
-            file = next((path for path in (beside / name, Path(name)) if name and path.exists()), None)
+            places = (beside / name, Path(name))
+            file = next((path for path in places if name and path.exists()), None)
             if file is None:
                 raise _refusal(f"The row {row} names no file that exists. Rows belong in `add`.")
             self._listed.add(file.resolve())

@@ -16,7 +16,7 @@ final class Smoothing {
   /** A jump is so many times as large as the usual difference between the points before it. */
   private static final double JUMP = 10;
 
-  private static final int FEWEST_POINTS_BEFORE_JUMP = 3;
+  private static final int MIN_POINTS_BEFORE_JUMP = 3;
 
   private double strength = Double.NaN;
   private long rewrites = -1;
@@ -91,7 +91,7 @@ final class Smoothing {
 
   /** Whether a step to a point is neither the way to a single outlier, nor the way back. */
   private static boolean staysAway(double[] values, int size, int i, double distance) {
-    return i >= FEWEST_POINTS_BEFORE_JUMP
+    return i >= MIN_POINTS_BEFORE_JUMP
         && Math.abs(values[i] - values[i - 2]) > distance
         && (i + 1 == size || Math.abs(values[i + 1] - values[i - 1]) > distance);
   }

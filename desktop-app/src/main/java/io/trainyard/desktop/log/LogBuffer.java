@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The latest log lines. Thread-safe. */
 public final class LogBuffer {
-  static final int MOST = 20_000;
+  static final int MAX_LINES = 20_000;
 
   private final Deque<LogLine> lines = new ArrayDeque<>();
   private long version;
@@ -17,7 +17,7 @@ public final class LogBuffer {
   public synchronized void add(List<LogLine> added) {
     for (LogLine line : added) {
       lines.addLast(line);
-      if (lines.size() > MOST) {
+      if (lines.size() > MAX_LINES) {
         lines.removeFirst();
       }
     }

@@ -21,8 +21,8 @@ public record LocalFormats(Translations texts) {
   private static final long GIGA = KILO * MEGA;
 
   private static final double SMALL_LOSS = 0.01;
-  private static final int MOST_DECIMALS = 6;
-  private static final int MOST_MINUTES = 90;
+  private static final int MAX_DECIMALS = 6;
+  private static final int MAX_MINUTES = 90;
 
   public String integer(long number) {
     return NumberFormat.getIntegerInstance(texts.locale()).format(number);
@@ -44,7 +44,7 @@ public record LocalFormats(Translations texts) {
     double size = Math.abs(loss);
     if (size > 0 && size < SMALL_LOSS) {
       int zeros = -1 - (int) Math.floor(Math.log10(size));
-      return fixed(loss, Math.min(MOST_DECIMALS, zeros + 2));
+      return fixed(loss, Math.min(MAX_DECIMALS, zeros + 2));
     }
     return fixed(loss, size < 10 ? 3 : 1);
   }
@@ -142,7 +142,7 @@ public record LocalFormats(Translations texts) {
     if (time.toMinutes() == 0) {
       return texts.get("training.time.short");
     }
-    return minutes <= MOST_MINUTES
+    return minutes <= MAX_MINUTES
         ? texts.get(
             "training.time.minutes", minutes <= 10 ? minutes : 5 * Math.round(minutes / 5.0))
         : texts.get("training.time.hours", Math.round(minutes / 60.0));

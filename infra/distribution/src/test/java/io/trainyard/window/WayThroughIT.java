@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** From the user's files to an answer for a new item, in the real window, counting the clicks. */
 @Tag("long")
 class WayThroughIT {
-  private static final int MOST_CLICKS = 4;
+  private static final int MAX_CLICKS = 4;
   private static final TestCluster CLUSTER = TestCluster.shared();
 
   @TempDir Path folder;
@@ -116,6 +116,6 @@ class WayThroughIT {
     await()
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() -> check.accept(window.textOf("#try-pane .answer")));
-    assertThat(window.clicks()).isLessThanOrEqualTo(MOST_CLICKS);
+    assertThat(window.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
   }
 }

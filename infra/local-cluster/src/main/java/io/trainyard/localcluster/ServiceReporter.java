@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class ServiceReporter {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceReporter.class);
   private static final long INTERVAL_SECONDS = 10;
-  private static final int MOST_OUTAGES = 50;
+  private static final int MAX_OUTAGES = 50;
 
   private final Path file;
   private final LocalClusterFolder folder;
@@ -78,7 +78,7 @@ final class ServiceReporter {
         .filter(
             service -> service.state() == ServiceStatus.State.RESTARTING && !isOut(service.name()))
         .forEach(service -> outages.add(new Outage(service.name(), clock.instant(), null)));
-    outages.subList(0, Math.max(0, outages.size() - MOST_OUTAGES)).clear();
+    outages.subList(0, Math.max(0, outages.size() - MAX_OUTAGES)).clear();
     if (!outages.equals(before)) {
       write();
     }

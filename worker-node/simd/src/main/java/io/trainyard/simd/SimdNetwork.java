@@ -18,10 +18,10 @@ public final class SimdNetwork {
   private static final long SLICE_NUMBERS = 16 << 20;
 
   /** For the layers and one item: 160 MB. A lack of heap would end the process. */
-  private static final long MOST_NUMBERS = 40 << 20;
+  private static final long MAX_NUMBERS = 40 << 20;
 
   /** Larger slices are no faster, because they do not fit into the processor's cache. */
-  private static final int MOST_ITEMS = 128;
+  private static final int MAX_ITEMS = 128;
 
   private final FloatBuffer parameters;
   private final int inputs;
@@ -57,12 +57,12 @@ public final class SimdNetwork {
     this.inputs = inputs;
     this.layers = List.copyOf(layers);
     long fitting = SLICE_NUMBERS / (heapNumbers(1) - heapNumbers(0));
-    this.sliceItems = (int) Math.max(1, Math.min(MOST_ITEMS, fitting));
+    this.sliceItems = (int) Math.max(1, Math.min(MAX_ITEMS, fitting));
   }
 
   /** If this is false, the network must not be used. */
   public boolean fitsIntoHeap() {
-    return heapNumbers(Tile.HEIGHT) <= MOST_NUMBERS;
+    return heapNumbers(Tile.HEIGHT) <= MAX_NUMBERS;
   }
 
   /** The most heap that the layers take, for batches of any size. */

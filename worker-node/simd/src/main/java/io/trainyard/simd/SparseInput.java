@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class SparseInput {
   /** The lists of a wider input would take too much heap. */
-  private static final int MOST_INPUTS = 4096;
+  private static final int MAX_INPUTS = 4096;
 
   /** A multiplication takes so many times as long as in a {@link Tile}: it reads a number. */
   private static final double COST_OF_PRODUCT = 3;
@@ -63,7 +63,7 @@ final class SparseInput {
   }
 
   private boolean fits() {
-    return inputs <= MOST_INPUTS && units >= DEPTH;
+    return inputs <= MAX_INPUTS && units >= DEPTH;
   }
 
   /** Takes the input of a pass, unless skipping its zeros would not pay. */

@@ -11,7 +11,7 @@ public final class Splitter {
   public static final int PRODUCTS_PER_COPY = 8;
 
   /** About 20 microseconds. Handing over less, with its cache misses, gains nothing. */
-  private static final long LEAST_COST = 100_000;
+  private static final long MIN_COST = 100_000;
 
   /** With several pieces for each thread, a slow core can take fewer. */
   private static final int PIECES_PER_THREAD = 2;
@@ -36,7 +36,7 @@ public final class Splitter {
    */
   public void split(int length, int step, long costEach, Range range) {
     int steps = (length + step - 1) / step;
-    long worthwhile = Math.min(steps, length * costEach / LEAST_COST);
+    long worthwhile = Math.min(steps, length * costEach / MIN_COST);
     int free = worthwhile > 1 ? threads.free() : 1;
     if (free == 1) {
       range.compute(0, length);

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Chooses the values that get a label on an {@link ItemAxis}. */
 public final class ItemAxisTicks {
-  private static final int MOST_OPTIONS = 6;
+  private static final int MAX_OPTIONS = 6;
 
   /** The least distance between two labels, as a fraction of the axis. */
   static final double MIN_DISTANCE = 0.09;
@@ -22,7 +22,7 @@ public final class ItemAxisTicks {
    * @param distinct the values of the items in ascending order, at least one
    */
   static List<Double> of(ItemAxis axis, List<Double> distinct) {
-    if (distinct.size() <= MOST_OPTIONS && areApart(axis, distinct)) {
+    if (distinct.size() <= MAX_OPTIONS && areApart(axis, distinct)) {
       return distinct;
     }
     List<Double> round =

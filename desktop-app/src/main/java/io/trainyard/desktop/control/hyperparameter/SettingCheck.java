@@ -34,7 +34,7 @@ public final class SettingCheck {
    */
   public static Optional<Fault> epochs(String typed, int begun) {
     Optional<Fault> fault =
-        range(typed, 1, Hyperparameters.MOST_EPOCHS, blocking("training.fault.epochs"));
+        range(typed, 1, Hyperparameters.MAX_EPOCHS, blocking("training.fault.epochs"));
     return fault.isPresent()
         ? fault
         : range(typed, begun, Long.MAX_VALUE, blocking("training.fault.begun", begun));

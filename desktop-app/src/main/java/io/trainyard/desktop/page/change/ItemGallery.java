@@ -21,7 +21,7 @@ import javafx.scene.layout.VBox;
  * Items, and the buttons and keys that decide about the selected ones. Use it on the JavaFX thread.
  */
 final class ItemGallery extends VBox {
-  private static final int MOST_AT_ONCE = ItemList.MAX_BRIEF_ITEMS;
+  private static final int MAX_ITEMS_AT_ONCE = ItemList.MAX_BRIEF_ITEMS;
 
   private final DatasetChanges changes;
   private final Translations texts;
@@ -108,11 +108,11 @@ final class ItemGallery extends VBox {
   }
 
   private void decide(Consumer<Reviews> action) {
-    if (grid.selection().count() > MOST_AT_ONCE) {
+    if (grid.selection().count() > MAX_ITEMS_AT_ONCE) {
       changes
           .context()
           .warn(
-              texts.get("change.items.tooMany", MOST_AT_ONCE),
+              texts.get("change.items.tooMany", MAX_ITEMS_AT_ONCE),
               texts.get("change.items.tooManyHint"));
     } else {
       grid.source()

@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 public final class SimilarPicturesRow extends VBox {
   private static final double SIDE = 56;
   private static final double GAP = 4;
-  private static final int MOST = 3;
+  private static final int MAX_PICTURES = 3;
 
   public SimilarPicturesRow(Translations texts, List<AssessedItem.Place> places) {
     HBox row = new HBox(GAP);
@@ -25,7 +25,7 @@ public final class SimilarPicturesRow extends VBox {
         places.stream()
             .map(AssessedItem.Place::item)
             .filter(Objects::nonNull)
-            .limit(MOST)
+            .limit(MAX_PICTURES)
             .toList()) {
       Label label = LabelFactory.caption(item.label());
       label.setMaxWidth(SIDE);

@@ -54,9 +54,9 @@ public final class CompareViewModel implements AutoCloseable {
     return comparison.getReadOnlyProperty();
   }
 
-  /** Selects the runs to compare, at most {@link Comparison#MOST}; skips unknown ones. */
+  /** Selects the runs to compare, at most {@link Comparison#MAX_RUNS}; skips unknown ones. */
   public void show(List<String> runIds) {
-    selectedIds = runIds.stream().distinct().limit(Comparison.MOST).toList();
+    selectedIds = runIds.stream().distinct().limit(Comparison.MAX_RUNS).toList();
     context.preferences().remember(VIEW, new SavedSelection(selectedIds));
     updateRuns(context.snapshot());
     load();
@@ -74,7 +74,7 @@ public final class CompareViewModel implements AutoCloseable {
 
   /** The runs that can be added, newest first. */
   public List<RunView> addableRuns() {
-    if (selectedIds.size() >= Comparison.MOST) {
+    if (selectedIds.size() >= Comparison.MAX_RUNS) {
       return List.of();
     }
     return context.snapshot().runs().stream()

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class ThresholdView extends HBox {
   private static final double CONTROLS_WIDTH = 260;
   private static final double MAX_CHART_HEIGHT = 340;
-  private static final double LEAST = 0.0001;
+  private static final double MIN_THRESHOLD = 0.0001;
   private static final List<Double> SHARES = List.of(0.0, 0.5, 1.0);
 
   private final Translations texts;
@@ -88,7 +88,9 @@ final class ThresholdView extends HBox {
     classes = figures;
     points =
         next.points().stream()
-            .filter(point -> point.threshold() >= LEAST && point.threshold() <= 1 - LEAST)
+            .filter(
+                point ->
+                    point.threshold() >= MIN_THRESHOLD && point.threshold() <= 1 - MIN_THRESHOLD)
             .toList();
     slider.setMax(points.size() - 1);
     curve = points.isEmpty() ? null : next;

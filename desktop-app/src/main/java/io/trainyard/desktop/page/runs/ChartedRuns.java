@@ -20,7 +20,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  */
 final class ChartedRuns {
   /** With more, two runs would have the same colour. */
-  static final int MOST = ThemePalette.SERIES;
+  static final int MAX_RUNS = ThemePalette.SERIES;
 
   /** One object, because each change updates all visible rows and the charts. */
   private final ReadOnlyObjectWrapper<Map<String, Integer>> colours =
@@ -55,10 +55,10 @@ final class ChartedRuns {
     List<String> wanted = new ArrayList<>();
     ids().filter(added::contains).limit(added.size()).forEach(wanted::add);
     ids()
-        .limit(MOST)
+        .limit(MAX_RUNS)
         .filter(id -> !hidden.contains(id) && !added.contains(id))
         .forEach(wanted::add);
-    Set<String> charted = wanted.stream().limit(MOST).collect(Collectors.toSet());
+    Set<String> charted = wanted.stream().limit(MAX_RUNS).collect(Collectors.toSet());
     runs =
         listed
             .get()
@@ -69,7 +69,7 @@ final class ChartedRuns {
     Map<String, Integer> next = new HashMap<>(colours());
     next.keySet().retainAll(charted);
     wanted.stream()
-        .limit(MOST)
+        .limit(MAX_RUNS)
         .filter(id -> !next.containsKey(id))
         .forEach(id -> next.put(id, ThemePalette.firstFree(next.values())));
     if (!next.equals(colours())) {

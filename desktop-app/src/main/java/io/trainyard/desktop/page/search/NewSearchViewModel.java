@@ -181,11 +181,11 @@ final class NewSearchViewModel {
   }
 
   Optional<Fault> runsError() {
-    return wholeNumberError(runs, SearchRequest.MOST_RUNS, "search.fault.runs");
+    return wholeNumberError(runs, SearchRequest.MAX_RUNS, "search.fault.runs");
   }
 
   Optional<Fault> minutesError() {
-    return wholeNumberError(minutes, SearchRequest.MOST_MINUTES, "search.fault.minutes");
+    return wholeNumberError(minutes, SearchRequest.MAX_MINUTES, "search.fault.minutes");
   }
 
   private static Optional<Fault> wholeNumberError(StringProperty typed, int most, String key) {

@@ -28,7 +28,7 @@ import javafx.scene.layout.VBox;
 /** One computer: what it has, what it does, and what it has contributed. For the JavaFX thread. */
 final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
-  private static final int MOST_CHOICES = 16;
+  private static final int MAX_CHOICES = 16;
 
   private final Translations texts;
   private final ComputerActions actions;
@@ -122,7 +122,7 @@ final class ComputerTile extends VBox {
     Nodes.setShown(cores, computer.cores() > 1);
     cores.setText(texts.get("computers.limit"));
     if (cores.getItems().isEmpty()) {
-      int step = (computer.cores() + MOST_CHOICES - 1) / MOST_CHOICES;
+      int step = (computer.cores() + MAX_CHOICES - 1) / MAX_CHOICES;
       IntStream.iterate(computer.cores(), count -> count > 0, count -> count - step)
           .forEach(
               count ->

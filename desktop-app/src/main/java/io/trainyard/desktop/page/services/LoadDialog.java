@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class LoadDialog {
   private static final double CHART_WIDTH = 300;
   private static final double CHART_HEIGHT = 200;
-  private static final double FEWEST_MINUTES = 2;
+  private static final double MIN_MINUTES = 2;
 
   private final PageContext context;
   private final Translations texts;
@@ -138,7 +138,7 @@ final class LoadDialog {
             : 1.1 * points.stream().mapToDouble(Point2D::getY).max().orElseThrow();
     chart.show(
         new PlainChart.Content(
-            axis("minutes", Math.min(-FEWEST_MINUTES, points.get(0).getX())),
+            axis("minutes", Math.min(-MIN_MINUTES, points.get(0).getX())),
             axis(key, Math.max(1, highest)),
             points,
             List.of(),

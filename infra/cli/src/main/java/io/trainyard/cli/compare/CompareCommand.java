@@ -33,7 +33,7 @@ public final class CompareCommand extends ClusterCommand {
     if (!Comparison.allows(ids.size())) {
       throw new UsageException(
           "Give %s to %s different runs, not %s."
-              .formatted(Comparison.FEWEST, Comparison.MOST, ids.size()));
+              .formatted(Comparison.MIN_RUNS, Comparison.MAX_RUNS, ids.size()));
     }
     Comparison comparison = Comparison.of(context.client().runs(), ids);
     TerminalOutput terminal = context.terminal();

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
 public record AssessmentPrinter(TerminalOutput output, String runId, Assessment assessment) {
-  private static final int MOST_CLASSES = 10;
-  private static final int MOST_COLUMNS = 5;
+  private static final int MAX_CLASSES = 10;
+  private static final int MAX_COLUMNS = 5;
   private static final int WIDTH = 80;
   private static final String INDENT = "  ";
 
@@ -95,7 +95,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
             .map(ClassFigures::name)
             .toList();
     if (!never.isEmpty() && estimate.rare() == null) {
-      warnings.add("The model never predicts " + Words.some(never, MOST_CLASSES) + ".");
+      warnings.add("The model never predicts " + Words.some(never, MAX_CLASSES) + ".");
     }
     return warnings;
   }
@@ -146,7 +146,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       estimate
           .errorFigures(output.unicode() ? "R²" : "R2")
           .ifPresent(text -> sentence(basis + ": " + text + "."));
-    } else if (classes.size() <= MOST_CLASSES) {
+    } else if (classes.size() <= MAX_CLASSES) {
       table(basis + ":", classes);
     } else {
       List<ClassFigures> weakest = weakest(classes);
@@ -176,7 +176,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       all.forEach(only -> words.total(only, span).ifPresent(this::sentence));
       return;
     }
-    List<SeriesScore> worst = all.stream().limit(MOST_CLASSES).toList();
+    List<SeriesScore> worst = all.stream().limit(MAX_CLASSES).toList();
     boolean amounts =
         worst.stream().anyMatch(series -> series.total() != null || series.share() != null);
     int columns = amounts ? 5 : 3;
@@ -197,7 +197,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     return classes.stream()
         .filter(figures -> figures.items() > 0)
         .sorted(Comparator.comparingDouble(figures -> (double) figures.correct() / figures.items()))
-        .limit(MOST_CLASSES)
+        .limit(MAX_CLASSES)
         .toList();
   }
 
@@ -235,7 +235,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     List<String> columns =
         assessment.importance().stream()
             .filter(column -> column.loss() > column.noise())
-            .limit(MOST_COLUMNS)
+            .limit(MAX_COLUMNS)
             .map(column -> Words.printable(column.column()))
             .toList();
     if (!columns.isEmpty()) {

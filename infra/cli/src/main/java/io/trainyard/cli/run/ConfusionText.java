@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** Formats a confusion matrix as a table. */
 final class ConfusionText {
-  static final int MOST_CLASSES = 20;
+  static final int MAX_CLASSES = 20;
 
   private ConfusionText() {}
 

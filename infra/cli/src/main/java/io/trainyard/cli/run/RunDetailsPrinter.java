@@ -234,7 +234,7 @@ final class RunDetailsPrinter {
   private void confusion(Assessment of, RunResult result) {
     Optional<List<List<Integer>>> ofVerdict = of.confusionMatrix();
     List<List<Integer>> counts = ofVerdict.orElse(result.confusion());
-    if (counts.isEmpty() || counts.size() > ConfusionText.MOST_CLASSES) {
+    if (counts.isEmpty() || counts.size() > ConfusionText.MAX_CLASSES) {
       return;
     }
     terminal.print("");

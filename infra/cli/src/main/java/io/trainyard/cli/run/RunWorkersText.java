@@ -31,7 +31,7 @@ public final class RunWorkersText {
   static String of(CodedReason limit) {
     return limit.code().equals(ReasonCode.ONE_WORKER_LARGE_NETWORK.name())
         ? "more can learn only networks of up to %s parameters"
-            .formatted(QuantityFormat.count(RunWorkers.MOST_PARAMETERS))
+            .formatted(QuantityFormat.count(RunWorkers.MAX_PARAMETERS))
         : "more can learn only datasets that fit into the memory of a worker";
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Describes the plan and the outcome of a search. */
 final class SearchDetailsText {
-  private static final int MOST_NAMED = 6;
+  private static final int MAX_NAMED_RUNS = 6;
 
   private SearchDetailsText() {}
 
@@ -49,7 +49,8 @@ final class SearchDetailsText {
     if (!close.isEmpty()) {
       lines.add(
           "Within the noise of the best trial: %s %s."
-              .formatted(close.size() == 1 ? "trial" : "trials", Words.some(close, MOST_NAMED)));
+              .formatted(
+                  close.size() == 1 ? "trial" : "trials", Words.some(close, MAX_NAMED_RUNS)));
     }
     if (search.label() != null) {
       lines.add("The best model has the label " + Words.safe(search.label()) + ".");

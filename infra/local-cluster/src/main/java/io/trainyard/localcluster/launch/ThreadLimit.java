@@ -14,12 +14,12 @@ public record ThreadLimit(int threads) {
   /** The nodes inherit it from the supervisor. */
   public static final String VARIABLE = "TRAINYARD_THREADS";
 
-  private static final int MOST = 1024;
+  private static final int MAX_THREADS = 1024;
 
   public ThreadLimit {
-    if (threads < 1 || threads > MOST) {
+    if (threads < 1 || threads > MAX_THREADS) {
       throw new LocalClusterException(
-          "A computer can have 1 to " + MOST + " threads, not " + threads + ".");
+          "A computer can have 1 to " + MAX_THREADS + " threads, not " + threads + ".");
     }
   }
 
@@ -41,7 +41,7 @@ public record ThreadLimit(int threads) {
   public static ThreadLimit of(Map<String, String> environment) {
     String text = environment.getOrDefault(VARIABLE, "").strip();
     if (text.isEmpty()) {
-      return new ThreadLimit(Math.min(MOST, Runtime.getRuntime().availableProcessors()));
+      return new ThreadLimit(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
     }
     try {
       return new ThreadLimit(Integer.parseInt(text));

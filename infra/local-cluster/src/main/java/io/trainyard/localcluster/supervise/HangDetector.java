@@ -10,7 +10,7 @@ import java.time.Instant;
 final class HangDetector {
   static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration LEAST_WORK = Duration.ofMillis(100);
+  private static final Duration MIN_WORK = Duration.ofMillis(100);
 
   /** After a longer time without a check, the supervisor did not run either, so it counts anew. */
   private static final Duration LONGEST_GAP = Duration.ofSeconds(10);
@@ -35,7 +35,7 @@ final class HangDetector {
   boolean isHanging(Duration cpuTime, Instant now) {
     boolean slept = now.isAfter(checked.plus(LONGEST_GAP));
     checked = now;
-    if (slept || cpuTime.minus(worked).compareTo(LEAST_WORK) >= 0) {
+    if (slept || cpuTime.minus(worked).compareTo(MIN_WORK) >= 0) {
       worked = cpuTime;
       since = now;
     }

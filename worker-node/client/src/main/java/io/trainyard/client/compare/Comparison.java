@@ -17,8 +17,14 @@ import java.util.Map;
  * @param rankings one for each dataset on which at least two of the runs have succeeded
  */
 public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<Ranking> rankings) {
-  public static final int FEWEST = 2;
-  public static final int MOST = 10;
+  public static final int MIN_RUNS = 2;
+  public static final int MAX_RUNS = 10;
+
+  /** The released name of {@link #MIN_RUNS}. */
+  public static final int FEWEST = MIN_RUNS;
+
+  /** The released name of {@link #MAX_RUNS}. */
+  public static final int MOST = MAX_RUNS;
 
   /** Enough, because even the smallest selection has the last, lowest and highest values. */
   private static final int METRIC_POINTS = 10;
@@ -50,7 +56,7 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
 
   /** Whether this number of runs can be compared. */
   public static boolean allows(int runs) {
-    return runs >= FEWEST && runs <= MOST;
+    return runs >= MIN_RUNS && runs <= MAX_RUNS;
   }
 
   /** Reads and compares the runs. Blocking; failures are TrainyardExceptions. */

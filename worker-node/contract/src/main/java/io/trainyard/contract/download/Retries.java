@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 /** Decides for one download whether and when another try follows. For one thread. */
 final class Retries {
   /** Whatever the patience, a server that was reached gets so many more tries. */
-  private static final int FEWEST = 4;
+  private static final int MIN_RETRIES = 4;
 
   private static final int PAUSE_DOUBLINGS = 4;
   private static final int TIMEOUT_DOUBLINGS = 2;
@@ -73,7 +73,7 @@ final class Retries {
           "it is busy and asks to wait %d minutes"
               .formatted(failure.retryAfter().plusSeconds(59).toMinutes()));
     }
-    if (contact && failures >= FEWEST && waited.compareTo(patience.withoutBytes()) >= 0) {
+    if (contact && failures >= MIN_RETRIES && waited.compareTo(patience.withoutBytes()) >= 0) {
       throw failure.withMessage(
           reached == 0
               ? "%d tries have failed (%s)".formatted(failures + 1, failure.getMessage())

@@ -17,13 +17,13 @@ final class DefaultsForDatasetSize {
   private static final int SMALLEST_BATCH = 16;
 
   /** DL4J's fallback layers need about 550 bytes for each pixel of a batch: 1.2 GB in all. */
-  private static final int MOST_PIXELS_IN_BATCH = 1 << 21;
+  private static final int MAX_PIXELS_IN_BATCH = 1 << 21;
 
   /** The least number of iterations of a run, unless that takes more than the most epochs. */
   private static final int TABLE_ITERATIONS = 250;
 
   private static final int PICTURE_ITERATIONS = 500;
-  private static final int MOST_EPOCHS = 100;
+  private static final int MAX_EPOCHS = 100;
 
   /** Epochs for tables, as long as the run does not learn more rows than the next constant. */
   private static final int TABLE_EPOCHS = 20;
@@ -51,7 +51,7 @@ final class DefaultsForDatasetSize {
     long iterationsPerEpoch = ceilDiv(items, batchSize);
     long enough = ceilDiv(table ? TABLE_ITERATIONS : PICTURE_ITERATIONS, iterationsPerEpoch);
     long usualEpochs = table ? tableEpochs(items, usual.epochs()) : usual.epochs();
-    int epochs = (int) Math.max(usualEpochs, Math.min(enough, MOST_EPOCHS));
+    int epochs = (int) Math.max(usualEpochs, Math.min(enough, MAX_EPOCHS));
     return new Hyperparameters(
         epochs,
         batchSize,
@@ -83,7 +83,7 @@ final class DefaultsForDatasetSize {
       return Hyperparameters.LARGEST_BATCH;
     }
     long pixels = (long) itemShape.get(0) * itemShape.get(1);
-    return (int) Long.highestOneBit(Math.max(1, MOST_PIXELS_IN_BATCH / pixels));
+    return (int) Long.highestOneBit(Math.max(1, MAX_PIXELS_IN_BATCH / pixels));
   }
 
   /** A power of two that is at most the number of items. */

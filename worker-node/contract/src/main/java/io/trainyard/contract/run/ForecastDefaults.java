@@ -7,7 +7,7 @@ final class ForecastDefaults {
   /**
    * Examples of neighbouring times are much alike, so a few epochs show the network all there is.
    */
-  private static final int MOST_EPOCHS = 8;
+  private static final int MAX_EPOCHS = 8;
 
   private ForecastDefaults() {}
 
@@ -17,7 +17,7 @@ final class ForecastDefaults {
     }
     Hyperparameters table = TabularRecipe.defaultsFor(dataset);
     return new Hyperparameters(
-        Math.min(MOST_EPOCHS, table.epochs()),
+        Math.min(MAX_EPOCHS, table.epochs()),
         table.batchSize(),
         table.learningRate(),
         table.seed(),

@@ -14,18 +14,18 @@ import java.util.Map;
 final class HeadDefaults {
   private static final double LEARNING_RATE = 0.01;
   private static final int BATCH_SIZE = 32;
-  private static final int FEWEST_ITERATIONS = 200;
+  private static final int MIN_ITERATIONS = 200;
   private static final double RATE_FOR_SOUNDS = 0.003;
   private static final int ITERATIONS_FOR_SOUNDS = 600;
-  private static final int FEWEST_EPOCHS = 10;
-  private static final int MOST_EPOCHS = 100;
-  private static final int FEWEST_UNITS = 32;
-  private static final int MOST_UNITS = 256;
+  private static final int MIN_EPOCHS = 10;
+  private static final int MAX_EPOCHS = 100;
+  private static final int MIN_UNITS = 32;
+  private static final int MAX_UNITS = 256;
 
   /** The loss is a mean, so the same prior needs less decay when there are more items. */
   private static final double DECAY_TIMES_ITEMS = 15;
 
-  private static final double MOST_DECAY = 0.3;
+  private static final double MAX_DECAY = 0.3;
 
   private HeadDefaults() {}
 
@@ -34,7 +34,7 @@ final class HeadDefaults {
   }
 
   static Hyperparameters of(long trainingItems, int classes) {
-    return of(trainingItems, classes, LEARNING_RATE, FEWEST_ITERATIONS);
+    return of(trainingItems, classes, LEARNING_RATE, MIN_ITERATIONS);
   }
 
   /** The embeddings of all clips share most of their length, so smaller steps do better. */
@@ -46,21 +46,21 @@ final class HeadDefaults {
     long items = Math.max(1, trainingItems);
     int batchSize = (int) Math.min(BATCH_SIZE, Long.highestOneBit(items));
     double enough = Math.ceil(iterations / Math.ceil((double) items / batchSize));
-    int units = Math.min(MOST_UNITS, Integer.highestOneBit(2 * classes));
+    int units = Math.min(MAX_UNITS, Integer.highestOneBit(2 * classes));
     return new Hyperparameters(
-        (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, enough)),
+        (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, enough)),
         batchSize,
         rate,
         ModelType.MLP.defaults.seed(),
         Map.of(
-            HyperparameterCatalog.UNITS.key(), List.of(Math.max(FEWEST_UNITS, units)),
+            HyperparameterCatalog.UNITS.key(), List.of(Math.max(MIN_UNITS, units)),
             HyperparameterCatalog.WEIGHT_DECAY.key(), weightDecay(items),
             HyperparameterCatalog.SCHEDULE.key(), "cosine"));
   }
 
   /** Rounded to one digit, because users see it. */
   private static double weightDecay(long items) {
-    double decay = Math.min(MOST_DECAY, DECAY_TIMES_ITEMS / items);
+    double decay = Math.min(MAX_DECAY, DECAY_TIMES_ITEMS / items);
     return BigDecimal.valueOf(decay).round(new MathContext(1)).doubleValue();
   }
 }

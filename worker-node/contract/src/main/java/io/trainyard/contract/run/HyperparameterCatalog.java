@@ -28,7 +28,7 @@ public final class HyperparameterCatalog {
       new HyperparameterDefinition<>(
           "epochs",
           BASIC,
-          new WholeNumber(1, Hyperparameters.MOST_EPOCHS),
+          new WholeNumber(1, Hyperparameters.MAX_EPOCHS),
           model -> (long) model.defaults.epochs());
   public static final HyperparameterDefinition<Long> BATCH_SIZE =
       new HyperparameterDefinition<>(

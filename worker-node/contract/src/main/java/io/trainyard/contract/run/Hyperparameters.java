@@ -29,8 +29,12 @@ public record Hyperparameters(
     long seed,
     @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = EncoderField.class)
         Map<String, Object> additional) {
-  public static final int MOST_EPOCHS = 10_000;
+  public static final int MAX_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
+
+  /** The released name of {@link #MAX_EPOCHS}. */
+  public static final int MOST_EPOCHS = MAX_EPOCHS;
+
   public static final double HIGHEST_LEARNING_RATE = 10;
 
   /** Above this learning rate, training usually diverges; users are warned. */

@@ -15,13 +15,13 @@ final class LayersForPictureSize {
       List.of(List.of(32, 64, 64), List.of(16, 32, 64, 64), List.of(16, 16, 32, 64, 64));
 
   /** The dense layer of a CNN sees at most so many places of each filter. */
-  private static final int MOST_PLACES = 8 * 8;
+  private static final int MAX_PLACES = 8 * 8;
 
   /** The least side that a convolution and its pooling can take. */
   private static final int SMALLEST_SIDE = 4;
 
-  private static final int MOST_WEIGHTS = 10_000_000;
-  private static final int FEWEST_UNITS = 8;
+  private static final int MAX_WEIGHTS = 10_000_000;
+  private static final int MIN_UNITS = 8;
 
   private LayersForPictureSize() {}
 
@@ -44,7 +44,7 @@ final class LayersForPictureSize {
     int columns = pooled(pooled(allColumns));
     int further = 0;
     while (further < FILTERS.size()
-        && (long) rows * columns > MOST_PLACES
+        && (long) rows * columns > MAX_PLACES
         && Math.min(rows, columns) >= SMALLEST_SIDE) {
       rows = pooled(rows);
       columns = pooled(columns);
@@ -61,7 +61,7 @@ final class LayersForPictureSize {
 
   private static Map<String, Object> units(long inputs) {
     List<Integer> usual = HyperparameterCatalog.UNITS.defaultOf(ModelType.MLP).orElseThrow();
-    int fitting = (int) Math.max(FEWEST_UNITS, Long.highestOneBit(MOST_WEIGHTS / inputs));
+    int fitting = (int) Math.max(MIN_UNITS, Long.highestOneBit(MAX_WEIGHTS / inputs));
     return fitting >= usual.get(0)
         ? Map.of()
         : Map.of(HyperparameterCatalog.UNITS.key(), List.of(fitting, usual.get(1)));

@@ -11,15 +11,15 @@ import java.util.Map;
  */
 final class RecordingDefaults {
   /** A run has the epochs of its type, or fewer if they reach the iterations of its type. */
-  private static final int FEWEST_EPOCHS = 10;
+  private static final int MIN_EPOCHS = 10;
 
   private static final int HEAD_BATCH = 32;
   private static final int HEAD_EPOCHS = 100;
   private static final int HEAD_ITERATIONS = 1000;
   private static final double HEAD_RATE = 0.001;
   private static final double HEAD_DECAY = 0.001;
-  private static final int FEWEST_UNITS = 32;
-  private static final int MOST_UNITS = 256;
+  private static final int MIN_UNITS = 32;
+  private static final int MAX_UNITS = 256;
 
   private static final int LSTM_BATCH = 16;
   private static final int LSTM_EPOCHS = 600;
@@ -34,7 +34,7 @@ final class RecordingDefaults {
     additional.put(HyperparameterCatalog.SCHEDULE.key(), "cosine");
     boolean head = model == ModelType.MLP;
     int units =
-        Math.max(FEWEST_UNITS, Math.min(MOST_UNITS, Integer.highestOneBit(4 * dataset.classes())));
+        Math.max(MIN_UNITS, Math.min(MAX_UNITS, Integer.highestOneBit(4 * dataset.classes())));
     additional.put(HyperparameterCatalog.UNITS.key(), List.of(head ? units : LSTM_UNITS));
     if (head) {
       additional.put(HyperparameterCatalog.WEIGHT_DECAY.key(), HEAD_DECAY);
@@ -43,8 +43,7 @@ final class RecordingDefaults {
     int batch = (int) Math.min(head ? HEAD_BATCH : LSTM_BATCH, Long.highestOneBit(items));
     double enough = (head ? HEAD_ITERATIONS : LSTM_ITERATIONS) / Math.ceil((double) items / batch);
     return new Hyperparameters(
-        (int)
-            Math.max(FEWEST_EPOCHS, Math.min(head ? HEAD_EPOCHS : LSTM_EPOCHS, Math.ceil(enough))),
+        (int) Math.max(MIN_EPOCHS, Math.min(head ? HEAD_EPOCHS : LSTM_EPOCHS, Math.ceil(enough))),
         batch,
         head ? HEAD_RATE : LSTM_RATE,
         model.defaults.seed(),

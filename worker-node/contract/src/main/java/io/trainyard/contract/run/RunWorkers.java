@@ -12,7 +12,10 @@ import java.util.List;
  */
 public record RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
   /** Workers of older versions learn a network with more parameters alone. */
-  public static final long MOST_PARAMETERS = 3_000_000;
+  public static final long MAX_PARAMETERS = 3_000_000;
+
+  /** The released name of {@link #MAX_PARAMETERS}. */
+  public static final long MOST_PARAMETERS = MAX_PARAMETERS;
 
   public RunWorkers {
     speeds = List.copyOf(speeds);

@@ -9,7 +9,7 @@ import java.util.Map;
  */
 public final class SuggestedHyperparameters {
   /** With more photos, a network learns enough variety from the photos themselves. */
-  private static final int MOST_PHOTOS = 5_000;
+  private static final int MAX_PHOTOS = 5_000;
 
   private static final int COLOURS = 3;
 
@@ -26,7 +26,7 @@ public final class SuggestedHyperparameters {
   }
 
   static Map<String, Object> ofPictures(DatasetView dataset) {
-    return isPhotos(dataset) && dataset.trainingItems() <= MOST_PHOTOS
+    return isPhotos(dataset) && dataset.trainingItems() <= MAX_PHOTOS
         ? Map.of(
             HyperparameterCatalog.SHIFT.key(), 0.1,
             HyperparameterCatalog.ROTATION.key(), 10.0,

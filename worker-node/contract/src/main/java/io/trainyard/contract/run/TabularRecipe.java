@@ -21,20 +21,20 @@ public final class TabularRecipe {
   private static final int FEW_UNITS = 128;
   private static final int MANY_UNITS = 256;
   private static final int ROWS_FOR_MANY_UNITS = 20_000;
-  private static final int FEWEST_ITERATIONS_PER_EPOCH = 6;
+  private static final int MIN_ITERATIONS_PER_EPOCH = 6;
   private static final int SMALLEST_BATCH = 8;
   private static final int LARGEST_BATCH = 128;
-  private static final int FEWEST_EPOCHS = 4;
-  private static final int MOST_EPOCHS = 40;
+  private static final int MIN_EPOCHS = 4;
+  private static final int MAX_EPOCHS = 40;
   private static final double LEARNING_RATE = 0.003;
 
   /** The decay lets useless features fade. With more rows, it would only hinder. */
   private static final double DECAY_TIMES_ROWS = 0.3;
 
-  private static final double MOST_DECAY = 0.001;
+  private static final double MAX_DECAY = 0.001;
 
   /** Weights times rows times epochs that one core learns in about a minute. */
-  private static final double MOST_WORK = 4e11;
+  private static final double MAX_WORK = 4e11;
 
   /** The first dense layer has about so many inputs, unless the table is wider. */
   private static final int FEATURES = 256;
@@ -69,18 +69,18 @@ public final class TabularRecipe {
   private static int epochs(DatasetView dataset, long rows, int units) {
     double inputs = dataset.itemShape().stream().mapToDouble(n -> n).reduce(1, (a, b) -> a * b);
     double weights = (Math.max(FEATURES, inputs) + (LAYERS - 1) * units) * units;
-    return (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, MOST_WORK / (weights * rows)));
+    return (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, MAX_WORK / (weights * rows)));
   }
 
   /** Rounded to one digit, because users see it. */
   private static double weightDecay(long rows) {
-    double decay = Math.min(MOST_DECAY, DECAY_TIMES_ROWS / rows);
+    double decay = Math.min(MAX_DECAY, DECAY_TIMES_ROWS / rows);
     return BigDecimal.valueOf(decay).round(new MathContext(1)).doubleValue();
   }
 
   /** A power of two that is at most the number of rows. */
   private static int batchSize(long rows) {
-    long wanted = Math.max(SMALLEST_BATCH, rows / FEWEST_ITERATIONS_PER_EPOCH);
+    long wanted = Math.max(SMALLEST_BATCH, rows / MIN_ITERATIONS_PER_EPOCH);
     return (int) Long.highestOneBit(Math.min(rows, Math.min(LARGEST_BATCH, wanted)));
   }
 }

@@ -38,7 +38,11 @@ public record TaskRequest(
     @JsonAnySetter @JsonAnyGetter Map<String, Object> additional) {
 
   public static final String DEFAULT_DATASET = "mnist";
-  public static final int MOST_WORKERS = 64;
+  public static final int MAX_WORKERS = 64;
+
+  /** The released name of {@link #MAX_WORKERS}. */
+  public static final int MOST_WORKERS = MAX_WORKERS;
+
   public static final TaskRequest DEFAULTS =
       new TaskRequest(null, null, null, null, null, null, null, null, null);
 
@@ -149,13 +153,13 @@ public record TaskRequest(
   }
 
   private void checkWorkers(int batch) {
-    if (workers != null && (workers < 1 || workers > MOST_WORKERS || workers > batch)) {
+    if (workers != null && (workers < 1 || workers > MAX_WORKERS || workers > batch)) {
       throw TrainyardException.ofField(
           INVALID_REQUEST,
           "workers",
           "workers must be a whole number from 1 to "
-              + Math.min(MOST_WORKERS, batch)
-              + (batch < MOST_WORKERS ? ", the batch size" : "")
+              + Math.min(MAX_WORKERS, batch)
+              + (batch < MAX_WORKERS ? ", the batch size" : "")
               + ", not "
               + workers
               + ".");

@@ -12,7 +12,7 @@ import java.util.Locale;
 public record RoundedEstimate(
     ScoreMetric metric, BigDecimal value, BigDecimal low, BigDecimal high, BigDecimal baseline) {
 
-  private static final int MOST_PERCENT_DECIMALS = 2;
+  private static final int MAX_PERCENT_DECIMALS = 2;
 
   static RoundedEstimate of(Estimate estimate) {
     return estimate.score().metric().isShare() ? ofShare(estimate) : ofError(estimate);
@@ -21,7 +21,7 @@ public record RoundedEstimate(
   private static RoundedEstimate ofShare(Estimate share) {
     int decimals =
         Math.max(
-            0, Math.min(MOST_PERCENT_DECIMALS, decimals(100 * (share.high() - share.low()) / 2)));
+            0, Math.min(MAX_PERCENT_DECIMALS, decimals(100 * (share.high() - share.low()) / 2)));
     BigDecimal baseline = percent(share.baseline(), decimals, RoundingMode.HALF_UP);
     return new RoundedEstimate(
         share.score().metric(),

@@ -39,15 +39,24 @@ public record SearchRequest(
     @Nullable Integer minutes,
     @Nullable SearchMethod method,
     @Nullable TaskRequest run) {
-  public static final int MOST_RUNS = 1000;
-  public static final int MOST_MINUTES = 100_000;
+  public static final int MAX_RUNS = 1000;
+  public static final int MAX_MINUTES = 100_000;
   public static final int DEFAULT_RUNS = 20;
 
   /** With fewer epochs, ASHA could not stop a trial early enough to save much. */
-  public static final int FEWEST_DEFAULT_EPOCHS = 9;
+  public static final int MIN_DEFAULT_EPOCHS = 9;
 
   /** The lowest one, so that users' runs start first. */
   public static final int DEFAULT_PRIORITY = -100;
+
+  /** The released name of {@link #MAX_RUNS}. */
+  public static final int MOST_RUNS = MAX_RUNS;
+
+  /** The released name of {@link #MAX_MINUTES}. */
+  public static final int MOST_MINUTES = MAX_MINUTES;
+
+  /** The released name of {@link #MIN_DEFAULT_EPOCHS}. */
+  public static final int FEWEST_DEFAULT_EPOCHS = MIN_DEFAULT_EPOCHS;
 
   public SearchRequest {
     space = space == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(space));
@@ -98,7 +107,7 @@ public record SearchRequest(
     SearchSpace parsed = SearchSpace.parse(space, single.model());
     checkMethod(chosen, parsed);
     if (minutes != null) {
-      checkRange("minutes", minutes, MOST_MINUTES);
+      checkRange("minutes", minutes, MAX_MINUTES);
     }
     TaskRequest common = common();
     return new SearchSpec(
@@ -118,7 +127,7 @@ public record SearchRequest(
 
   private static RunSpec commonSettings(TaskRequest common, RunSpec spec) {
     Hyperparameters settings = spec.hyperparameters();
-    int epochs = Math.max(settings.epochs(), FEWEST_DEFAULT_EPOCHS);
+    int epochs = Math.max(settings.epochs(), MIN_DEFAULT_EPOCHS);
     return new RunSpec(
         spec.model(),
         spec.dataset(),
@@ -152,12 +161,12 @@ public record SearchRequest(
     boolean grid = chosen == SearchMethod.GRID;
     if (runs == null) {
       double usual = grid ? combinations : Math.min(DEFAULT_RUNS, combinations);
-      if (usual > MOST_RUNS) {
-        throw invalid("space", ReasonCode.GRID_TOO_LARGE, MOST_RUNS);
+      if (usual > MAX_RUNS) {
+        throw invalid("space", ReasonCode.GRID_TOO_LARGE, MAX_RUNS);
       }
       return (int) usual;
     }
-    checkRange("runs", runs, MOST_RUNS);
+    checkRange("runs", runs, MAX_RUNS);
     if (runs > combinations || (grid && runs < combinations)) {
       ReasonCode why =
           runs > combinations ? ReasonCode.SEARCH_TOO_SMALL : ReasonCode.GRID_INCOMPLETE;

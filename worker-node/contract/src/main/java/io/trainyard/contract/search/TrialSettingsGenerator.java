@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrialSettingsGenerator {
   /** If this many draws in a row give no new trial, the space has no more. */
-  private static final int MOST_REPEATED_DRAWS = 100_000;
+  private static final int MAX_REPEATED_DRAWS = 100_000;
 
   private static final int LONGEST_NAME = 70;
 
@@ -41,7 +41,7 @@ public final class TrialSettingsGenerator {
     Random random = new Random(seed);
     Set<Map<String, Object>> drawn = new LinkedHashSet<>();
     int repeated = 0;
-    while (drawn.size() < count && repeated < MOST_REPEATED_DRAWS) {
+    while (drawn.size() < count && repeated < MAX_REPEATED_DRAWS) {
       Map<String, Object> values = new LinkedHashMap<>();
       space.ranges().forEach((key, range) -> values.put(key, range.at(random.nextDouble())));
       repeated = drawn.add(Collections.unmodifiableMap(values)) ? 0 : repeated + 1;

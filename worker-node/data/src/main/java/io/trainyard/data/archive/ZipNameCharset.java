@@ -13,7 +13,7 @@ final class ZipNameCharset {
   /** That of Windows in western Europe. It can decode any bytes. */
   static final Charset FALLBACK = Charset.forName("IBM850");
 
-  private static final int MOST_NAMES = 2_000;
+  private static final int MAX_NAMES = 2_000;
 
   private ZipNameCharset() {}
 
@@ -28,7 +28,7 @@ final class ZipNameCharset {
             .flatMap(entry -> Stream.of(entry.getName().split("/")))
             .filter(ZipNameCharset::hasUndecodedBytes)
             .distinct()
-            .limit(MOST_NAMES)
+            .limit(MAX_NAMES)
             .collect(Collectors.joining("\n"));
     return Charset.forName(CodePages.ofFileNames(names.getBytes(ISO_8859_1)));
   }

@@ -24,11 +24,11 @@ import java.util.stream.IntStream;
  * has the reasons for the values.
  */
 record CopiesByContent(StagedPool pool, Sketcher sketcher) {
-  static final int MOST_COPIES = 20;
+  static final int MAX_COPIES = 20;
   private static final int CANDIDATES = 32;
 
   /** A larger class is searched in parts, which limits the memory. */
-  private static final int MOST_AT_ONCE = 50_000;
+  private static final int MAX_ITEMS_AT_ONCE = 50_000;
 
   /**
    * Distances, as 1 less the similarity: that of the farthest copy, and what compression alone
@@ -53,8 +53,8 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
   int[] groups(Collection<List<Integer>> classes) throws IOException {
     Map<Integer, Copies> found = new HashMap<>();
     for (List<Integer> items : classes) {
-      for (int from = 0; from < items.size(); from += MOST_AT_ONCE) {
-        search(items.subList(from, Math.min(items.size(), from + MOST_AT_ONCE)), found);
+      for (int from = 0; from < items.size(); from += MAX_ITEMS_AT_ONCE) {
+        search(items.subList(from, Math.min(items.size(), from + MAX_ITEMS_AT_ONCE)), found);
       }
     }
     int[] likely = mutual(found, Copies::likely);
@@ -68,7 +68,7 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
                 .anyMatch(
                     items ->
                         Shares.isHalfOrMore(withCopy.applyAsLong(items), items.size())
-                            && items.size() > MOST_COPIES);
+                            && items.size() > MAX_COPIES);
     return beyondChance ? likely : mutual(found, Copies::certain);
   }
 
@@ -104,10 +104,10 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
 
   /** In a small class, the next item is often far away by chance. */
   private static Copies copiesAmong(List<Neighbour> nearest, int itemsOfClass) {
-    int most = Math.min(MOST_COPIES, itemsOfClass / NearCopies.FEWEST_GROUPS - 1);
+    int most = Math.min(MAX_COPIES, itemsOfClass / NearCopies.MIN_GROUPS - 1);
     return new Copies(
         beforeGap(nearest, most, CERTAIN),
-        beforeGap(nearest, most, itemsOfClass > MOST_COPIES ? LIKELY : CERTAIN));
+        beforeGap(nearest, most, itemsOfClass > MAX_COPIES ? LIKELY : CERTAIN));
   }
 
   private static List<Integer> beforeGap(List<Neighbour> nearest, int most, double ratio) {

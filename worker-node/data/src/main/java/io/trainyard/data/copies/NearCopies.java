@@ -34,7 +34,7 @@ import org.apache.commons.io.FilenameUtils;
  */
 public record NearCopies(StagedPool pool, Sketcher sketcher) {
   /** Each class needs one for the training, the validation and the test. */
-  static final int FEWEST_GROUPS = 3;
+  static final int MIN_GROUPS = 3;
 
   /** What Edge Impulse, Roboflow, Augmentor and many scripts put after the name of the original. */
   private static final Pattern COPY_MARK =
@@ -53,7 +53,7 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
     int[] sure = keepingClassesSplittable(known, named);
     int[] all = keepingClassesSplittable(sure, alike);
     // A few false links between large groups, such as speakers, would chain them all together.
-    boolean large = Groups.count(sure) * CopiesByContent.MOST_COPIES < sure.length;
+    boolean large = Groups.count(sure) * CopiesByContent.MAX_COPIES < sure.length;
     boolean chained = large && !Shares.isHalfOrMore(Groups.count(all), Groups.count(sure));
     int[] groups = holdOut.kind() == SplitKind.RANDOM ? known : chained ? sure : all;
     warnings.addAll(
@@ -134,7 +134,7 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
         IntStream.range(0, all.length)
             .map(
                 item ->
-                    groupsOfClass.getOrDefault(pool.label(item), Set.of()).size() < FEWEST_GROUPS
+                    groupsOfClass.getOrDefault(pool.label(item), Set.of()).size() < MIN_GROUPS
                         ? item
                         : further[item])
             .toArray());

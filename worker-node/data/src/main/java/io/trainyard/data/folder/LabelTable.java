@@ -29,10 +29,10 @@ import java.util.stream.Stream;
 /** The classes, numbers or tags that the tables beside files list. */
 final class LabelTable {
   /** Flags are classes if at least this share of the files has one, and none has two. */
-  private static final double MOST = 0.9;
+  private static final double MAJORITY = 0.9;
 
   /** Fewer files can have one label by chance. */
-  private static final int FEWEST_PLACEHOLDERS = 10;
+  private static final int MIN_PLACEHOLDERS = 10;
 
   private static final int MAX_NAMED = 8;
 
@@ -126,7 +126,7 @@ final class LabelTable {
     long all = labels.values().count();
     boolean oneEach =
         labels.values().noneMatch(label -> label.contains(TagLabel.JOINER))
-            && labels.values().filter(label -> !label.isEmpty()).count() >= MOST * all;
+            && labels.values().filter(label -> !label.isEmpty()).count() >= MAJORITY * all;
     if (flags && (choice.kind() == null ? oneEach : choice.kind() != LabelKind.TAGS)) {
       tags = Optional.empty();
     }
@@ -167,7 +167,7 @@ final class LabelTable {
         table.isOfRoboflow()
             || EdgeImpulseLabels.isIndex(table.path())
             || (ofFolder && !isOfTest(table));
-    return some.size() < 2 && (some.contains("") || (!real && table.size() >= FEWEST_PLACEHOLDERS));
+    return some.size() < 2 && (some.contains("") || (!real && table.size() >= MIN_PLACEHOLDERS));
   }
 
   /** Also test/meta/labels.csv, but not for a folder such as field-test around all tables. */

@@ -33,7 +33,7 @@ record ListedGroups(
   private static final int MAX_CANDIDATES = 10;
 
   /** Lower than for rows: no model learns from the column, so grouping by it loses nothing. */
-  private static final int FEWEST_IDS = 6;
+  private static final int MIN_IDS = 6;
 
   /** With fewer, the ids are those of the classes, and cannot be in all three splits. */
   private static final int IDS_OF_LABEL = 3;
@@ -94,7 +94,7 @@ record ListedGroups(
     table.columns().stream()
         .filter(
             column ->
-                column.cells().size() >= FEWEST_IDS
+                column.cells().size() >= MIN_IDS
                     && (labels == null || !labels.hasColumn(column.column()))
                     && !column.hasMarks()
                     && mayHaveIds(column, table))
@@ -109,7 +109,7 @@ record ListedGroups(
                         column.cells().size() > ClassNumbering.MAX_CLASSES,
                         numbers,
                         table.size(),
-                        FEWEST_IDS)));
+                        MIN_IDS)));
     Set<String> different = new HashSet<>();
     table
         .rows()

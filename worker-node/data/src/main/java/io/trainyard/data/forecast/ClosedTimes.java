@@ -23,8 +23,8 @@ public final class ClosedTimes {
   /** How seldom an open time may stay without a row by chance. */
   private static final double CHANCE = 0.001;
 
-  private static final int FEWEST_WEEKS = 2;
-  private static final int FEWEST_SHUT = 8;
+  private static final int MIN_WEEKS = 2;
+  private static final int MIN_CLOSED = 8;
 
   /** Only where open times have so few gaps does a rare row leave its time closed. */
   private static final double FEW_GAPS = 0.2;
@@ -51,7 +51,7 @@ public final class ClosedTimes {
     boolean neverOther = LongStream.of(times).noneMatch(time -> Math.abs(series.valueAt(time)) > 0);
     boolean explainsZeros =
         Shares.isMost(zeros, series.known().filter(value -> value == 0).count());
-    boolean shut = zeros >= FEWEST_SHUT && neverOther && explainsZeros;
+    boolean shut = zeros >= MIN_CLOSED && neverOther && explainsZeros;
     return time -> shut && marked.test(time);
   }
 
@@ -77,7 +77,7 @@ public final class ClosedTimes {
   /** See {@link SeriesReading#closed}. The series must still have their gaps. */
   static List<Integer> find(List<Series> all, TimeStep step) {
     int week = week(step);
-    if (week == 0 || all.stream().allMatch(series -> series.length() < FEWEST_WEEKS * week)) {
+    if (week == 0 || all.stream().allMatch(series -> series.length() < MIN_WEEKS * week)) {
       return List.of();
     }
     long[] times = new long[week];

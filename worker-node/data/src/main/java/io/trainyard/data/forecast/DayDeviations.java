@@ -18,7 +18,7 @@ final class DayDeviations {
   /** Four in five normally distributed values lie within so many standard deviations. */
   private static final double NORMAL = 1.28;
 
-  private static final double LEAST_NOISE = 0.01;
+  private static final double MIN_NOISE = 0.01;
 
   /** The deviation is on a logarithmic scale. A planned day has an unusual input that was known. */
   record Day(LocalDate date, double deviation, boolean planned) {}
@@ -53,7 +53,7 @@ final class DayDeviations {
     }
     sorted = days.stream().mapToDouble(Day::deviation).sorted().toArray();
     double[] sizes = Arrays.stream(sorted).map(Math::abs).sorted().toArray();
-    noise = Math.max(LEAST_NOISE, sizes.length == 0 ? 0 : sizes[sizes.length * 4 / 5] / NORMAL);
+    noise = Math.max(MIN_NOISE, sizes.length == 0 ? 0 : sizes[sizes.length * 4 / 5] / NORMAL);
   }
 
   /** The steps of a week; 0 if they do not lie within single days. */

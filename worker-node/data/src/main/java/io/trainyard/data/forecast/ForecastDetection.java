@@ -111,7 +111,7 @@ public final class ForecastDetection {
 
   private static Optional<DataWarning> hintAt(DoubleStream cells, String time, String label) {
     double[] times = cells.filter(Double::isFinite).sorted().distinct().toArray();
-    if (times.length < 2 * Horizons.FEWEST_VALUES) {
+    if (times.length < 2 * Horizons.MIN_VALUES) {
       return Optional.empty();
     }
     TimeStep step = new StepDetection(List.of(times)).ofDates();

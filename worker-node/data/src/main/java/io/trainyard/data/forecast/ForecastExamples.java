@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * Thread-safe.
  */
 final class ForecastExamples implements IndexedItems {
-  private static final int FEWEST = 6000;
-  private static final int MOST = 60_000;
+  private static final int MIN_EXAMPLES = 6000;
+  private static final int MAX_EXAMPLES = 60_000;
 
   /** Every so many-th block of time validates; neighbouring values would be too much alike. */
   private static final int VALIDATION_BLOCK = 6;
@@ -63,7 +63,7 @@ final class ForecastExamples implements IndexedItems {
             new PastFeatures(source, step, horizon, ForecastScaling.of(all, source, step, cutoff)),
             cutoff);
     long values = all.stream().mapToLong(Series::length).sum();
-    double wanted = Math.min(MOST, Math.max(FEWEST, 4 * values));
+    double wanted = Math.min(MAX_EXAMPLES, Math.max(MIN_EXAMPLES, 4 * values));
     SplittableRandom random = new SplittableRandom(0);
     all.forEach(series -> examples.draw(series, Math.min(horizon, wanted / values), random));
     SplitAssignment splits = examples.splits();
@@ -120,7 +120,7 @@ final class ForecastExamples implements IndexedItems {
   }
 
   private double relativeSize() {
-    int stride = 1 + examples.size() / FEWEST;
+    int stride = 1 + examples.size() / MIN_EXAMPLES;
     return Math.sqrt(
         IntStream.iterate(0, i -> i < examples.size(), i -> i + stride)
             .mapToObj(examples::get)

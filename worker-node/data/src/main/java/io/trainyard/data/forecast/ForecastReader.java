@@ -138,7 +138,7 @@ public final class ForecastReader {
     Series longest = all.stream().max(Comparator.comparingInt(Series::length)).orElseThrow();
     boolean testable =
         current.stream()
-            .anyMatch(series -> series.length() >= Math.max(Horizons.FEWEST_VALUES, 3 * horizon));
+            .anyMatch(series -> series.length() >= Math.max(Horizons.MIN_VALUES, 3 * horizon));
     return LongStream.of(
             Horizons.cutoff(testable ? current : all, horizon, stored),
             Horizons.cutoff(List.of(longest), horizon, stored))
@@ -190,9 +190,8 @@ public final class ForecastReader {
 
   private int horizon(List<Series> all, TimeStep step) {
     long values = all.stream().mapToLong(series -> series.known().count()).max().orElse(0);
-    if (values < Horizons.FEWEST_VALUES) {
-      throw DatasetErrors.invalidFile(
-          ReasonCode.FORECAST_TOO_SHORT, values, Horizons.FEWEST_VALUES);
+    if (values < Horizons.MIN_VALUES) {
+      throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_SHORT, values, Horizons.MIN_VALUES);
     }
     Integer asked = options.series().horizon();
     if (asked != null && asked > values) {

@@ -32,7 +32,7 @@ final class ForecastScaling {
     List<PastFeatures.Level> levels =
         pasts.stream().map(series -> features.past(series).level()).toList();
     // Smaller than the largest label, so that the labels of examples stay within its limit.
-    double most = NumberLabel.MAX_VALUE / (2 * PastFeatures.MOST);
+    double most = NumberLabel.MAX_VALUE / (2 * PastFeatures.MAX_SPREADS);
     double level = levels.stream().mapToDouble(PastFeatures.Level::level).average().orElse(0);
     double spread = levels.stream().mapToDouble(PastFeatures.Level::spread).average().orElse(1);
     return new ForecastPreparation.Scaling(
@@ -60,8 +60,8 @@ final class ForecastScaling {
    * @param size the root mean square of their values relative to their own series
    */
   static NumberLabel label(ForecastPreparation.Scaling scaling, double size) {
-    double lowest = scaling.level() - PastFeatures.MOST * scaling.spread();
-    double highest = scaling.level() + PastFeatures.MOST * scaling.spread();
+    double lowest = scaling.level() - PastFeatures.MAX_SPREADS * scaling.spread();
+    double highest = scaling.level() + PastFeatures.MAX_SPREADS * scaling.spread();
     return new NumberLabel(
         scaling.level(),
         new NumberLabel.Levels(lowest, highest, scaling.level(), scaling.spread()),

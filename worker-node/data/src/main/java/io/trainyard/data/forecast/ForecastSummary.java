@@ -122,7 +122,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
             seriesNote(
                 ImportNote.FORECAST_FEW_VALUES,
                 current,
-                series -> series.known().count() < Horizons.FEWEST_VALUES))
+                series -> series.known().count() < Horizons.MIN_VALUES))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 /** Chooses how far a forecast goes, and how much of the past is kept for its backtests. */
 final class Horizons {
   /** Fewer values cannot be both learned and tested. */
-  static final int FEWEST_VALUES = 8;
+  static final int MIN_VALUES = 8;
 
   private static final int OTHERWISE = 10;
   private static final Map<String, Integer> USUAL =
@@ -35,7 +35,7 @@ final class Horizons {
 
   private static final int BACKTESTS_OF_MANY = 3;
   private static final int FEW_SERIES = 10;
-  private static final int FEWEST_TESTED = 48;
+  private static final int MIN_TESTED_VALUES = 48;
 
   private Horizons() {}
 
@@ -55,7 +55,7 @@ final class Horizons {
   static long cutoff(List<Series> all, int horizon, int stored) {
     long[] ends =
         all.stream()
-            .filter(series -> series.length() >= FEWEST_VALUES)
+            .filter(series -> series.length() >= MIN_VALUES)
             .mapToLong(Series::end)
             .sorted()
             .toArray();
@@ -69,7 +69,7 @@ final class Horizons {
   /** Enough for a certain verdict, also with a short horizon. */
   private static long wantedSteps(int series, int horizon) {
     long backtests = series <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY;
-    return Math.max(backtests * horizon, FEWEST_TESTED / series);
+    return Math.max(backtests * horizon, MIN_TESTED_VALUES / series);
   }
 
   /** What training can do without: a fifth of the history, or up to a third for a whole horizon. */

@@ -25,7 +25,7 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
   private static final int COMPARED = 120;
 
   /** On a logarithmic scale. */
-  private static final double LEAST_FALL = 0.2;
+  private static final double MIN_FALL = 0.2;
 
   /** Times the 95th percentile of the earlier changes. */
   private static final double UNUSUAL = 2.5;
@@ -115,11 +115,11 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
             .filter(Double::isFinite)
             .sorted()
             .toArray();
-    if (usual.length < Horizons.FEWEST_VALUES || !Shares.reaches(falling, present.size(), 75)) {
+    if (usual.length < Horizons.MIN_VALUES || !Shares.reaches(falling, present.size(), 75)) {
       return false;
     }
-    double limit = Math.max(LEAST_FALL, UNUSUAL * usual[usual.length * 19 / 20]);
-    boolean fallsNow = change(present, last) < -LEAST_FALL && surprise.applyAsDouble(last) < -limit;
+    double limit = Math.max(MIN_FALL, UNUSUAL * usual[usual.length * 19 / 20]);
+    boolean fallsNow = change(present, last) < -MIN_FALL && surprise.applyAsDouble(last) < -limit;
     boolean steadyBefore = surprise.applyAsDouble(last - 1) > -limit / 2;
     return fallsNow && steadyBefore;
   }

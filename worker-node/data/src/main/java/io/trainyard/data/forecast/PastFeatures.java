@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 public record PastFeatures(
     ForecastSource source, TimeStep step, int horizon, ForecastPreparation.Scaling scaling) {
   /** Values are cut off at so many spreads from the level. */
-  static final double MOST = 8;
+  static final double MAX_SPREADS = 8;
 
   private static final int RECENT = 8;
   private static final int CYCLES = 3;
@@ -29,7 +29,7 @@ public record PastFeatures(
   /** Where a series is just now, and how far it usually moves. */
   public record Level(double level, double spread) {
     double relative(double value) {
-      return Math.max(-MOST, Math.min(MOST, (value - level) / spread));
+      return Math.max(-MAX_SPREADS, Math.min(MAX_SPREADS, (value - level) / spread));
     }
 
     public double value(double relative) {
@@ -90,7 +90,7 @@ public record PastFeatures(
     public float[] features(int ahead) {
       DoubleStream.Builder all = DoubleStream.builder();
       all.add(2.0 * ahead / horizon - 1).add(1.0 / (1 + ahead));
-      all.add(Math.max(-MOST, Math.min(MOST, level.level() / level.spread())) / 4);
+      all.add(Math.max(-MAX_SPREADS, Math.min(MAX_SPREADS, level.level() / level.spread())) / 4);
       IntStream.rangeClosed(1, RECENT).forEach(back -> all.add(relative(values.length - back)));
       IntStream.of(2, 4, 8).forEach(n -> all.add(level.relative(mean(values.length, n * window))));
       seasons().forEach(season -> addSeason(season, ahead, all));
@@ -132,7 +132,8 @@ public record PastFeatures(
     }
 
     private double standardised(int input, double value) {
-      return Math.max(-MOST, Math.min(MOST, scaling.inputs().get(input).standardised(value)));
+      return Math.max(
+          -MAX_SPREADS, Math.min(MAX_SPREADS, scaling.inputs().get(input).standardised(value)));
     }
 
     private double relative(int position) {

@@ -35,7 +35,7 @@ record RowOrder(boolean newestFirst, boolean running) {
     long direction = byAmounts ? booked : rising;
     return new RowOrder(
         direction == 0 ? newestFirstInDoubt : direction < 0,
-        byAmounts && ties >= Horizons.FEWEST_VALUES);
+        byAmounts && ties >= Horizons.MIN_VALUES);
   }
 
   /** Debits may stand in a column of their own, without a sign. */

@@ -45,7 +45,7 @@ public final class SpecialDays {
           MonthDay.of(1, 1));
 
   /** Dividing by a smaller factor would blow up the noise, so such a day becomes a gap. */
-  private static final double LEAST_DIVISOR = 0.5;
+  private static final double MIN_DIVISOR = 0.5;
 
   /** Below this factor, it does no harm that an input explains the same drop. */
   private static final double SHUT = 0.2;
@@ -187,7 +187,7 @@ public final class SpecialDays {
     float[] usual = series.values().clone();
     for (int i = 0; i < usual.length; i++) {
       double factor = factorAt(series.first() + i);
-      usual[i] = factor < LEAST_DIVISOR ? Float.NaN : (float) (usual[i] / factor);
+      usual[i] = factor < MIN_DIVISOR ? Float.NaN : (float) (usual[i] / factor);
     }
     return new Series(series.id(), series.first(), usual, series.inputs());
   }

@@ -31,7 +31,7 @@ record StepDetection(List<double[]> times) {
   private static final int SHORTEST_MONTH = 28;
   private static final int DAYS_WORTH_A_SERIES = 21;
   private static final int FIRST_MONDAY = 4;
-  private static final double MOST = 0.8;
+  private static final double MAJORITY = 0.8;
 
   /** The steps in seconds at which clocks that run unevenly aim. */
   private static final List<Integer> ROUND_STEPS =
@@ -52,10 +52,10 @@ record StepDetection(List<double[]> times) {
   private TimeStep ofDays() {
     long[] days = distances(Unit.DAY);
     boolean wholeMonths =
-        share(days, gap -> gap >= SHORTEST_MONTH) > MOST
+        share(days, gap -> gap >= SHORTEST_MONTH) > MAJORITY
             && share(days, gap -> Math.abs(Math.IEEEremainder((double) gap, MONTH_DAYS)) < 5)
-                > MOST;
-    boolean fourWeeks = share(days, gap -> gap == SHORTEST_MONTH) >= MOST;
+                > MAJORITY;
+    boolean fourWeeks = share(days, gap -> gap == SHORTEST_MONTH) >= MAJORITY;
     if (wholeMonths && !fourWeeks) {
       return ofMonths();
     }
@@ -78,12 +78,12 @@ record StepDetection(List<double[]> times) {
 
   private TimeStep ofSeconds(long[] seconds) {
     long median = seconds[seconds.length / 2];
-    if (share(seconds, gap -> gap % median == 0) > MOST
+    if (share(seconds, gap -> gap % median == 0) > MAJORITY
         && share(seconds, gap -> gap == median) > 0.5) {
       return step(Unit.SECOND, (int) Math.min(Integer.MAX_VALUE, median));
     }
     return ROUND_STEPS.stream()
-        .filter(step -> share(seconds, gap -> Math.abs(gap - step) <= step / 5) > MOST)
+        .filter(step -> share(seconds, gap -> Math.abs(gap - step) <= step / 5) > MAJORITY)
         .findFirst()
         .map(step -> new TimeStep(Unit.SECOND, step, 0, 1))
         .orElseGet(this::ofEvents);
@@ -139,7 +139,7 @@ record StepDetection(List<double[]> times) {
   /** The usual distance if most others are its multiples, and otherwise 1. */
   private static int commonCount(long[] sorted) {
     long usual = sorted.length == 0 ? 1 : sorted[sorted.length / 4];
-    return usual <= Integer.MAX_VALUE && share(sorted, gap -> gap % usual == 0) > MOST
+    return usual <= Integer.MAX_VALUE && share(sorted, gap -> gap % usual == 0) > MAJORITY
         ? (int) usual
         : 1;
   }

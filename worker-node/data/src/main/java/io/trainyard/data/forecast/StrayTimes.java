@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class StrayTimes {
   private static final double DAY = TimeStep.DAY_SECONDS;
   private static final double YEAR = 365.25 * DAY;
-  private static final double LEAST_GAP = 28 * DAY;
+  private static final double MIN_GAP = 28 * DAY;
 
   /** A gap is unusual from so many times the longest pause on. */
   private static final int PAUSES = 4;
@@ -63,7 +63,7 @@ final class StrayTimes {
 
   /** Further from the others than these span. */
   private DoublePredicate beyondSpan() {
-    if (sorted.length < Horizons.FEWEST_VALUES) {
+    if (sorted.length < Horizons.MIN_VALUES) {
       return time -> false;
     }
     int few = 1 + sorted.length / 100;
@@ -74,7 +74,7 @@ final class StrayTimes {
   }
 
   private DoublePredicate inOtherYear() {
-    double gap = Math.max(LEAST_GAP, PAUSES * Math.max(longestPause(), known.usualDistance()));
+    double gap = Math.max(MIN_GAP, PAUSES * Math.max(longestPause(), known.usualDistance()));
     List<Group> groups = groups(gap);
     Group main = Collections.max(groups, Comparator.comparingInt(Group::rows));
     Predicate<Group> real = group -> group.equals(main) || !isSlip(group, main, gap);

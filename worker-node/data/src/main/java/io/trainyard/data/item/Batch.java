@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batch {
   /** Copying fewer numbers takes less time than handing them to another thread. */
-  private static final int LEAST_NUMBERS_OF_PIECE = 16_000;
+  private static final int MIN_NUMBERS_OF_PIECE = 16_000;
 
   /** Fewer are copied one by one in less time than the bulk copy needs to begin. */
-  private static final int LEAST_NUMBERS_IN_BULK = 64;
+  private static final int MIN_NUMBERS_IN_BULK = 64;
 
   private final int capacity;
   private final int[] featureOrder;
@@ -38,7 +38,7 @@ public final class Batch {
     this.limit = capacity;
     this.featureOrder = featureOrder.clone();
     this.copiesInBulk =
-        featureOrder.length >= LEAST_NUMBERS_IN_BULK
+        featureOrder.length >= MIN_NUMBERS_IN_BULK
             && IntStream.range(0, featureOrder.length).allMatch(i -> featureOrder[i] == i);
     this.features = new float[Math.multiplyExact(capacity, featureOrder.length)];
     this.labels = new double[capacity];
@@ -80,7 +80,7 @@ public final class Batch {
   /** Copies and augments the items on the free threads. */
   void copyAdded() {
     int count = uncopied.size();
-    long worthwhile = (long) count * featureOrder.length / LEAST_NUMBERS_OF_PIECE;
+    long worthwhile = (long) count * featureOrder.length / MIN_NUMBERS_OF_PIECE;
     ComputeThreads threads = ComputeThreads.shared();
     int pieces = count > 1 ? (int) Math.min(worthwhile, threads.free()) : 1;
     PictureAugmenter first = augmenter;

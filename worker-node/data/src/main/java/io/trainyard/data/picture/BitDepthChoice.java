@@ -16,7 +16,7 @@ final class BitDepthChoice {
   /** Few, because they are decoded twice. */
   private static final int SAMPLES = 5;
 
-  private static final int FEWEST_BITS = 8;
+  private static final int MIN_BITS = 8;
   private static final int ALL_BITS = 16;
 
   private BitDepthChoice() {}
@@ -32,7 +32,7 @@ final class BitDepthChoice {
   }
 
   private static int bits(int brightest) {
-    return Math.max(FEWEST_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(brightest));
+    return Math.max(MIN_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(brightest));
   }
 
   private static int brightest(PendingPictures archive, int pictures) throws IOException {

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  */
 final class ImputationAndScaling {
   /** A wider table could become too wide for a network, so its columns get no further inputs. */
-  private static final int MOST_COLUMNS_TO_EXTEND = 2000;
+  private static final int MAX_COLUMNS_TO_EXTEND = 2000;
 
   /** The numbers of all columns together that are kept to find the medians. */
   private static final int SAMPLED_NUMBERS = 1_000_000;
@@ -161,7 +161,7 @@ final class ImputationAndScaling {
   }
 
   private boolean learnsFromGaps(int i) {
-    return rows - counts[i] >= TableColumn.FEWEST_GAPS && columns.size() <= MOST_COLUMNS_TO_EXTEND;
+    return rows - counts[i] >= TableColumn.MIN_GAPS && columns.size() <= MAX_COLUMNS_TO_EXTEND;
   }
 
   private List<DerivedInput> derived(int i) {
@@ -169,7 +169,7 @@ final class ImputationAndScaling {
     if (learnsFromGaps(i)) {
       derived.add(DerivedInput.GAP);
     }
-    if (columns.size() <= MOST_COLUMNS_TO_EXTEND) {
+    if (columns.size() <= MAX_COLUMNS_TO_EXTEND) {
       derived.addAll(dates[i].parts());
     }
     return derived;

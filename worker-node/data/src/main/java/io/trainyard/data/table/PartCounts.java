@@ -18,20 +18,20 @@ import java.util.stream.Stream;
 
 /** Chooses the parts of a column of lists or codes by its training rows. Not thread-safe. */
 final class PartCounts {
-  private static final int MOST_COUNTED = 100_000;
+  private static final int MAX_COUNTED = 100_000;
   private static final int LONGEST = 100;
 
   /** So many rows must have a part. */
-  private static final int FEWEST_ROWS = 5;
+  private static final int MIN_ROWS = 5;
 
   /** A group of codes needs more, because its number is learned from anyway. */
-  private static final int FEWEST_ROWS_OF_GROUP = 30;
+  private static final int MIN_ROWS_OF_GROUP = 30;
 
   private final boolean list;
   private final Map<CellPart, Long> flags = new LinkedHashMap<>();
-  private final long[] counts = new long[CellParts.MOST_RUNS];
-  private final double[] means = new double[CellParts.MOST_RUNS];
-  private final double[] squares = new double[CellParts.MOST_RUNS];
+  private final long[] counts = new long[CellParts.MAX_RUNS];
+  private final double[] means = new double[CellParts.MAX_RUNS];
+  private final double[] squares = new double[CellParts.MAX_RUNS];
   private long rows;
 
   PartCounts(boolean list) {
@@ -41,7 +41,7 @@ final class PartCounts {
   void add(String cell) {
     rows++;
     for (CellPart flag : CellParts.flags(cell, list)) {
-      if (flags.size() < MOST_COUNTED ? flag.text().length() <= LONGEST : flags.containsKey(flag)) {
+      if (flags.size() < MAX_COUNTED ? flag.text().length() <= LONGEST : flags.containsKey(flag)) {
         flags.merge(flag, 1L, Long::sum);
       }
     }
@@ -68,7 +68,7 @@ final class PartCounts {
       parts.addAll(groups(most));
     }
     IntStream.range(0, counts.length)
-        .filter(i -> counts[i] >= FEWEST_ROWS && squares[i] > 0)
+        .filter(i -> counts[i] >= MIN_ROWS && squares[i] > 0)
         .mapToObj(
             i -> new CellPart(Kind.NUMBER, i, "", means[i], Math.sqrt(squares[i] / counts[i])))
         .forEach(parts::add);
@@ -79,7 +79,7 @@ final class PartCounts {
   private Stream<CellPart> frequent(Kind kind) {
     return flags.entrySet().stream()
         .filter(flag -> flag.getKey().kind() == kind)
-        .filter(flag -> flag.getValue() >= FEWEST_ROWS && (list || flag.getValue() < rows))
+        .filter(flag -> flag.getValue() >= MIN_ROWS && (list || flag.getValue() < rows))
         .sorted(Comparator.comparingLong(flag -> -flag.getValue()))
         .map(Map.Entry::getKey);
   }
@@ -97,7 +97,7 @@ final class PartCounts {
     return byLeftOut.values().stream()
         .filter(
             groups ->
-                groups.size() > 1 && groups.size() <= Math.min(most, rows / FEWEST_ROWS_OF_GROUP))
+                groups.size() > 1 && groups.size() <= Math.min(most, rows / MIN_ROWS_OF_GROUP))
         .filter(groups -> Shares.isMost(groups.stream().mapToLong(flags::get).sum(), rows))
         .findFirst()
         .orElse(List.of());

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  */
 public final class StagedTags {
   /** With fewer items, the test data seldom has even one. */
-  private static final int FEWEST_ITEMS = 5;
+  private static final int MIN_ITEMS = 5;
 
   private static final int MAX_NAMED = 10;
 
@@ -126,11 +126,11 @@ public final class StagedTags {
     warnings.addAll(numbering.warnings());
     List<String> rare =
         IntStream.range(0, names.size())
-            .filter(tag -> training[tag] < FEWEST_ITEMS)
+            .filter(tag -> training[tag] < MIN_ITEMS)
             .mapToObj(names::get)
             .toList();
     if (!rare.isEmpty()) {
-      warnings.add(ImportNote.RARE_TAGS.sentence(FEWEST_ITEMS, Words.some(rare, MAX_NAMED)));
+      warnings.add(ImportNote.RARE_TAGS.sentence(MIN_ITEMS, Words.some(rare, MAX_NAMED)));
     }
     return new ParsedDataset(
         staged.kind(),

@@ -26,7 +26,7 @@ final class ColumnFeatures {
   private static final float SCALE_OF_STEP = 0.05f;
 
   /** A smaller spread counts as none; its reciprocal times a far value could overflow. */
-  private static final double LEAST_SPREAD = 1e-12;
+  private static final double MIN_SPREAD = 1e-12;
 
   private final int ofColumn;
   private final int features;
@@ -72,11 +72,11 @@ final class ColumnFeatures {
     double median = quantile(sorted, 0.5);
     if (hasOnly(sorted, lowest, highest)) {
       // A column that is constant in the sample may vary in other rows.
-      set(first, median, CLIP * (range < LEAST_SPREAD ? 1 : range), 1);
+      set(first, median, CLIP * (range < MIN_SPREAD ? 1 : range), 1);
       return;
     }
     double quartiles = quantile(sorted, 0.75) - quantile(sorted, 0.25);
-    set(first, median, CLIP * (quartiles < LEAST_SPREAD ? range / 2 : quartiles), 1);
+    set(first, median, CLIP * (quartiles < MIN_SPREAD ? range / 2 : quartiles), 1);
     addSteps(first, sorted);
   }
 
@@ -90,7 +90,7 @@ final class ColumnFeatures {
   }
 
   private void set(int feature, double centre, double spread, float scale) {
-    if (spread >= LEAST_SPREAD) {
+    if (spread >= MIN_SPREAD) {
       parameters[feature] = (float) (1 / spread);
       parameters[features + feature] = (float) (-centre / spread);
       parameters[4 * features + feature] = scale;

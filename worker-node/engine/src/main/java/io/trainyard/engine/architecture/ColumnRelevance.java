@@ -18,10 +18,10 @@ final class ColumnRelevance {
   private static final double SHRINKAGE = 0.5;
 
   /** More classes share their outputs, which bounds the time. */
-  private static final int MOST_OUTPUTS = 16;
+  private static final int MAX_OUTPUTS = 16;
 
   /** Not 0, because a column may matter only together with another one. */
-  private static final double LEAST_WEIGHT = 0.1;
+  private static final double MIN_WEIGHT = 0.1;
 
   private final int items;
   private final int outputs;
@@ -29,7 +29,7 @@ final class ColumnRelevance {
 
   private ColumnRelevance(Batch sample, Target target) {
     this.items = sample.items();
-    this.outputs = Math.min(MOST_OUTPUTS, target.outputs());
+    this.outputs = Math.min(MAX_OUTPUTS, target.outputs());
     this.residuals = new double[items * outputs];
     float[] answers = new float[items * target.outputs()];
     target.encode(sample, answers);
@@ -49,7 +49,7 @@ final class ColumnRelevance {
     double most = Arrays.stream(gains).max().orElseThrow();
     double[] weights =
         Arrays.stream(gains)
-            .map(gain -> most > 0 ? Math.max(LEAST_WEIGHT, Math.sqrt(Math.sqrt(gain / most))) : 1)
+            .map(gain -> most > 0 ? Math.max(MIN_WEIGHT, Math.sqrt(Math.sqrt(gain / most))) : 1)
             .toArray();
     double size = Math.sqrt(Arrays.stream(weights).map(w -> w * w).average().orElseThrow());
     return Arrays.stream(weights).map(weight -> weight / size).toArray();

@@ -18,7 +18,7 @@ record FirstFilters(ItemShape item, int kernel, Random random) {
   /** One filter in so many keeps its mean, and so sees the level. */
   private static final int WITH_LEVEL = 4;
 
-  private static final double LEAST_DEVIATION = 1e-3;
+  private static final double MIN_DEVIATION = 1e-3;
 
   /** The biases, then the weights by place in the kernel, channel and filter. */
   float[] parameters(Batch sample, int filters) {
@@ -40,7 +40,7 @@ record FirstFilters(ItemShape item, int kernel, Random random) {
       double mean = mean(outputs);
       double variance =
           mean(DoubleStream.of(outputs).map(output -> (output - mean) * (output - mean)).toArray());
-      double scale = 1 / (Math.sqrt(variance) + LEAST_DEVIATION);
+      double scale = 1 / (Math.sqrt(variance) + MIN_DEVIATION);
       parameters[filter] = (float) (-mean * scale);
       for (int i = 0; i < size; i++) {
         parameters[filters * (1 + i % kernel * item.length(0) + i / kernel) + filter] =

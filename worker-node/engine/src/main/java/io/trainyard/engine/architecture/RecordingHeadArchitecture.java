@@ -18,7 +18,7 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   private static final double CLIP = 3;
 
   /** A feature that varies less shows only rounding, and is left out. */
-  private static final double LEAST_DEVIATION = 1e-4;
+  private static final double MIN_DEVIATION = 1e-4;
 
   /** Few items change few directions of the first weights; in all others, they stay as noise. */
   private static final double FIRST_WEIGHTS = 0.15;
@@ -79,7 +79,7 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
       }
       double mean = sum / sample.items();
       double deviation = Math.sqrt(Math.max(0, squares / sample.items() - mean * mean));
-      double weight = deviation < LEAST_DEVIATION ? 0 : 1 / (CLIP * deviation);
+      double weight = deviation < MIN_DEVIATION ? 0 : 1 / (CLIP * deviation);
       parameters[feature] = (float) weight;
       parameters[size + feature] = (float) (-mean * weight);
     }

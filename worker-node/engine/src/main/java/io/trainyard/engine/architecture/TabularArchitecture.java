@@ -23,10 +23,10 @@ import org.nd4j.linalg.activations.Activation;
  * number of inputs. Stored models depend on the sizes and activations of these layers.
  */
 public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
-  private static final int MOST_FEATURES_OF_COLUMN = 8;
+  private static final int MAX_FEATURES_OF_COLUMN = 8;
 
   /** Wider tables get fewer features for each column, and at least one. */
-  private static final int MOST_FEATURES = 512;
+  private static final int MAX_FEATURES = 512;
 
   /** A dense layer with so many inputs learns at the run's rate. */
   private static final double USUAL_INPUTS = 256;
@@ -113,7 +113,7 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   }
 
   private static int featuresOfColumn(ItemShape item) {
-    return Math.max(1, Math.min(MOST_FEATURES_OF_COLUMN, MOST_FEATURES / item.size()));
+    return Math.max(1, Math.min(MAX_FEATURES_OF_COLUMN, MAX_FEATURES / item.size()));
   }
 
   static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {

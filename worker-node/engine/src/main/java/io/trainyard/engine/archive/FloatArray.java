@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FloatArray {
   /** 24 MB. */
-  static final int MOST_IN_HEAP = 6_000_000;
+  static final int MAX_FLOATS_IN_HEAP = 6_000_000;
 
   /** So many values are copied at a time; they fit into the processor's cache. */
   public static final int BLOCK = 4096;
@@ -29,7 +29,7 @@ public final class FloatArray {
 
   /** Creates an array with undefined values. */
   public static FloatArray allocate(int length) {
-    return length <= MOST_IN_HEAP ? of(new float[length]) : outsideHeap(length);
+    return length <= MAX_FLOATS_IN_HEAP ? of(new float[length]) : outsideHeap(length);
   }
 
   /** The same for one of many arrays, which would fill the heap together. */

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 /** Assesses a model after its training. Blocking; uses the networks, so it runs on their thread. */
 public final class Assessor {
 
-  static final int MOST_WORST = 100;
+  static final int MAX_MISTAKES = 100;
 
   /** A tenth of the most held-out answers. */
-  private static final int MOST_DOUBTFUL = 2000;
+  private static final int MAX_DOUBTFUL_LABELS = 2000;
 
-  private static final int FEWEST_LEARNED = 100;
+  private static final int MIN_TRAINING_ITEMS = 100;
   private static final int ENOUGH_LEARNED = 500;
-  private static final int MOST_LEARNED = 20_000;
+  private static final int MAX_TRAINING_ITEMS = 20_000;
 
   /** An assessment, and the answers on which its estimate rests. */
   public record Result(Assessment assessment, ModelAnswers answers) {}
@@ -58,9 +58,10 @@ public final class Assessor {
       throws IOException {
     boolean trainingHeldOut =
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
-    List<JudgedAnswer> learned = learned(training, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
+    List<JudgedAnswer> learned =
+        learned(training, trainingHeldOut ? ENOUGH_LEARNED : MAX_TRAINING_ITEMS);
     Judge judge = training.judge();
-    List<JudgedAnswer> worst = judge.worst(evidence.answers()).limit(MOST_WORST).toList();
+    List<JudgedAnswer> worst = judge.worst(evidence.answers()).limit(MAX_MISTAKES).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
     List<JudgedAnswer> judged =
         trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
@@ -70,7 +71,7 @@ public final class Assessor {
             judge
                 .doubtful(judged, heldOut)
                 .filter(answer -> !training.isConfirmed(answer.position()))
-                .limit(MOST_DOUBTFUL)
+                .limit(MAX_DOUBTFUL_LABELS)
                 .toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
@@ -91,12 +92,12 @@ public final class Assessor {
 
   /** How many of its first training items a single network answers in its assessment. */
   public static int learnedItems(TrainingJob job, int epochs) {
-    long count = learnedItems(MOST_LEARNED, FinishedTraining.passes(job, epochs, 1));
+    long count = learnedItems(MAX_TRAINING_ITEMS, FinishedTraining.passes(job, epochs, 1));
     return (int) Math.min(count, job.training().items());
   }
 
   private static long learnedItems(int most, long passes) {
-    return Math.max(FEWEST_LEARNED, Math.min(most, passes / 2));
+    return Math.max(MIN_TRAINING_ITEMS, Math.min(most, passes / 2));
   }
 
   /** The networks' answers for some of their training items. */

@@ -155,7 +155,7 @@ public record AtThreshold(Assessment stored, Optional<ModelAnswers> heldOut, dou
     return ItemPage.of(
         judge
             .worst(answers)
-            .limit(Assessor.MOST_WORST)
+            .limit(Assessor.MAX_MISTAKES)
             .map(
                 answer ->
                     judge.describe(

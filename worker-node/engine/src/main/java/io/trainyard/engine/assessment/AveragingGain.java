@@ -13,11 +13,11 @@ import java.util.List;
  */
 final class AveragingGain {
 
-  private static final int FEWEST_ITEMS = 50;
-  private static final int MOST_ITEMS = 500;
+  private static final int MIN_ITEMS = 50;
+  private static final int MAX_ITEMS = 500;
 
   /** A handful of test items can show any gain by chance. */
-  private static final double MOST_GAIN_OF_ITEM = 0.02;
+  private static final double MAX_GAIN_OF_ITEM = 0.02;
 
   /** The share of its error that a mean saves, on public tables and photos. */
   private static final double USUAL_SAVING = 0.05;
@@ -46,9 +46,9 @@ final class AveragingGain {
     AveragingGain gain = new AveragingGain(training, answers);
     long affordable = training.passes() / 8 / training.model().networks().size();
     new ItemScan(training)
-        .first(Split.TEST, Math.max(FEWEST_ITEMS, Math.min(MOST_ITEMS, affordable)), gain::add);
+        .first(Split.TEST, Math.max(MIN_ITEMS, Math.min(MAX_ITEMS, affordable)), gain::add);
     return gain.whole > 0
-        ? Math.max(0, Math.min(MOST_GAIN_OF_ITEM * gain.items, gain.gained / gain.whole))
+        ? Math.max(0, Math.min(MAX_GAIN_OF_ITEM * gain.items, gain.gained / gain.whole))
         : 0;
   }
 

@@ -32,7 +32,7 @@ record CautiousEstimate(
     List<HeldOutAnswer> answers,
     boolean apart) {
   /** So many answers are tried to find one that contradicts a label. */
-  private static final int MOST_TRIED = 200;
+  private static final int MAX_TRIED_ANSWERS = 200;
 
   Estimate of(DataChanges changes) {
     List<JudgedAnswer> all = judged(answers);
@@ -112,7 +112,7 @@ record CautiousEstimate(
   /** The label beside a wrong answer. One that is unknown is taken from the item at the start. */
   private JudgedAnswer mistake(List<HeldOutAnswer> first, int start, double[] label) {
     double[] known = label.length == 0 ? first.get(start).label() : label;
-    return IntStream.range(start, start + MOST_TRIED)
+    return IntStream.range(start, start + MAX_TRIED_ANSWERS)
         .mapToObj(at -> judge(first.get(at % first.size()), known))
         .filter(answer -> answer.error() > 0)
         .findFirst()

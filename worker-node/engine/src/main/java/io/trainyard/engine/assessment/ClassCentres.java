@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  */
 final class ClassCentres {
 
-  private static final int MOST_ITEMS = 20_000;
+  private static final int MAX_ITEMS = 20_000;
 
   private final double[][] sums;
   private final int[] counts;
@@ -48,7 +48,7 @@ final class ClassCentres {
     for (Split split : Split.values()) {
       scan.first(
           split,
-          MOST_ITEMS,
+          MAX_ITEMS,
           batch ->
               batch.stream()
                   .filter(item -> !suspects.containsKey(item.position()))

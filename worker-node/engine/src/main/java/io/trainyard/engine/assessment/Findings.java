@@ -54,7 +54,7 @@ final class Findings {
   private static final double ADVISED_DROPOUT = 0.3;
   private static final double SHORT_SUM = 0.9;
   private static final double HIGH_RATE = 0.05;
-  private static final int FEWEST_ITERATIONS = 50;
+  private static final int MIN_ITERATIONS = 50;
 
   private final FinishedTraining training;
   private final Evidence evidence;
@@ -166,7 +166,7 @@ final class Findings {
   /** More epochs cannot help a model that has its training items right already. */
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
-    int more = Math.min(Math.max(10, epochs), Hyperparameters.MOST_EPOCHS - epochs);
+    int more = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
     boolean knowsItsItems =
         !hasHardlyBegun() && learnedError.value() < MEMORISED * heldOutError.value();
     if (more < 1 || errorLeft() < GOOD || knowsItsItems) {
@@ -185,7 +185,7 @@ final class Findings {
         ? Optional.of(
             FindingCode.TOO_FEW_ITERATIONS.with(
                 Remedy.moreEpochs(
-                    Math.max(more, (int) (4L * FEWEST_ITERATIONS * epochs / iterations))),
+                    Math.max(more, (int) (4L * MIN_ITERATIONS * epochs / iterations))),
                 epochs,
                 (int) iterations))
         : Optional.empty();
@@ -193,7 +193,7 @@ final class Findings {
 
   /** The mean of such folds is far better than one of them, which would look like memorising. */
   private boolean hasHardlyBegun() {
-    return iterations() < FEWEST_ITERATIONS && errorLeft() > HALF_GUESSING;
+    return iterations() < MIN_ITERATIONS && errorLeft() > HALF_GUESSING;
   }
 
   private long iterations() {

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /** Says whether fine-tuning is likely to pay, and afterwards whether it has. */
 public final class FineTuningFindings {
-  private static final int FEWEST_ITEMS = 700;
-  private static final int FEWEST_OF_A_CLASS = 100;
+  private static final int MIN_ITEMS = 700;
+  private static final int MIN_OF_A_CLASS = 100;
 
   /** The share of the error of guessing that must be left. */
   private static final double ROOM = 0.05;
@@ -48,7 +48,7 @@ public final class FineTuningFindings {
             && model.embedding().flatMap(SplitEncoder::of).isPresent()
             && errorLeft >= ROOM
             && training.job().training().items()
-                >= Math.max(FEWEST_ITEMS, FEWEST_OF_A_CLASS * model.classes());
+                >= Math.max(MIN_ITEMS, MIN_OF_A_CLASS * model.classes());
     return pays
         ? Optional.of(
             FindingCode.FINE_TUNING_WOULD_HELP.with(

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 record ItemScan(FinishedTraining training) {
 
   /** Bounds the memory for items that are kept: 16 MB. */
-  private static final int MOST_KEPT_NUMBERS = 4_000_000;
+  private static final int MAX_KEPT_NUMBERS = 4_000_000;
 
   /** An item with the values of its label. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
@@ -31,7 +31,7 @@ record ItemScan(FinishedTraining training) {
   }
 
   int mostKeptItems() {
-    return Math.max(1, MOST_KEPT_NUMBERS / itemSize());
+    return Math.max(1, MAX_KEPT_NUMBERS / itemSize());
   }
 
   /**

@@ -13,8 +13,8 @@ import java.util.List;
  */
 final class LearningCurve {
 
-  private static final int FEWEST_ITEMS = 30;
-  private static final int MOST_ITEMS = 400;
+  private static final int MIN_ITEMS = 30;
+  private static final int MAX_ITEMS = 400;
   private static final int NEIGHBOURS = 10;
 
   private LearningCurve() {}
@@ -29,7 +29,7 @@ final class LearningCurve {
     List<ItemScan.Item> items = new ArrayList<>();
     scan.first(
         Split.TRAINING,
-        Math.min(affordable, Math.min(MOST_ITEMS, scan.mostKeptItems())),
+        Math.min(affordable, Math.min(MAX_ITEMS, scan.mostKeptItems())),
         items::addAll);
     Judge judge = training.judge();
     List<double[]> errors =
@@ -38,7 +38,7 @@ final class LearningCurve {
             .map(found -> errors(found, judge))
             .toList();
     Mean saved = Mean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
-    return errors.size() >= FEWEST_ITEMS && saved.isClearlyPositive()
+    return errors.size() >= MIN_ITEMS && saved.isClearlyPositive()
         ? saved.value() / Mean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
         : 0;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Compares two models on the items that both have answered, by the labels of the later one. */
 public final class PairedAnswers {
-  public static final int FEWEST_ITEMS = 20;
+  public static final int MIN_ITEMS = 20;
   private static final double ONLY_MISTAKES = 0.8;
 
   /** Deviations of a 95 % interval, widened because each answer also depends on a training. */
@@ -95,7 +95,7 @@ public final class PairedAnswers {
 
   /** The caveats are those that the answers cannot show. */
   public Improvement improvement(String sinceRunId, List<String> caveats) {
-    if (pairs.size() < FEWEST_ITEMS) {
+    if (pairs.size() < MIN_ITEMS) {
       return ImprovementWords.unknown(sinceRunId, pairs.size(), Improvement.FEW_SHARED_ITEMS);
     }
     Loss before = Loss.sum(pairs.stream().map(Pair::before));

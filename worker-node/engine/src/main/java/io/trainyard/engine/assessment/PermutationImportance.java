@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  */
 final class PermutationImportance {
 
-  private static final int FEWEST_ROWS = 10;
-  private static final int MOST_ROWS = 1000;
-  private static final int MOST_ROUNDS = 5;
-  private static final int MOST_REPORTED = 100;
+  private static final int MIN_ROWS = 10;
+  private static final int MAX_ROWS = 1000;
+  private static final int MAX_ROUNDS = 5;
+  private static final int MAX_REPORTED_COLUMNS = 100;
 
   private final FinishedTraining training;
   private final ItemAnswerer answers;
@@ -72,18 +72,18 @@ final class PermutationImportance {
     List<InputRange> columns = training.provenance().kind().inputRanges(scan.itemSize());
     long affordable = training.passes() / 2 / (columns.size() + 1);
     List<HeldOutAnswer> sample =
-        sample(training, Math.min(affordable, Math.min(MOST_ROWS, scan.mostKeptItems())));
-    if (columns.size() < 2 || sample.size() < FEWEST_ROWS) {
+        sample(training, Math.min(affordable, Math.min(MAX_ROWS, scan.mostKeptItems())));
+    if (columns.size() < 2 || sample.size() < MIN_ROWS) {
       return List.of();
     }
-    int rounds = (int) Math.min(MOST_ROUNDS, Math.min(MOST_ROWS, affordable) / sample.size());
+    int rounds = (int) Math.min(MAX_ROUNDS, Math.min(MAX_ROWS, affordable) / sample.size());
     PermutationImportance permutation =
         new PermutationImportance(training, answers, sample, rounds);
     double[] unshuffled = permutation.errors(permutation.rows::get);
     return columns.stream()
         .map(column -> permutation.importance(column, unshuffled))
         .sorted(Comparator.comparingDouble(ColumnImportance::loss).reversed())
-        .limit(MOST_REPORTED)
+        .limit(MAX_REPORTED_COLUMNS)
         .toList();
   }
 

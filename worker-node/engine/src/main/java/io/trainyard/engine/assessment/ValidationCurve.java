@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public final class ValidationCurve {
 
   /** Shares of the loss that the recent epochs save. */
-  private static final double LEAST_GAIN = 0.005;
+  private static final double MIN_GAIN = 0.005;
 
   private static final double LARGE_GAIN = 0.1;
 
@@ -54,7 +54,7 @@ public final class ValidationCurve {
         (losses.firstEntry().getValue() - losses.lastEntry().getValue())
             / Math.max(1, last - losses.firstKey());
     boolean keepsHalfItsPace = gained >= 0.5 * perEpoch * recentEpochs();
-    boolean steady = gained > LEAST_GAIN * before && keepsHalfItsPace && isFalling();
+    boolean steady = gained > MIN_GAIN * before && keepsHalfItsPace && isFalling();
     return gained > LARGE_GAIN * before || steady ? gained / before : 0;
   }
 

@@ -22,7 +22,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   /** So many kernels compete for the largest output at each step. */
   private static final int RIVALS = 8;
 
-  private static final int MOST_CHANNELS_OF_KERNEL = 9;
+  private static final int MAX_CHANNELS_OF_KERNEL = 9;
 
   /** In units of the mean size of a kernel's output. */
   private static final double THRESHOLD_SPREAD = 0.8;
@@ -31,7 +31,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   private static final double BIAS_SPREAD = 1e-5;
 
   /** Keeps the logarithm of a flat recording's output near that of a quiet one. */
-  private static final float LEAST_SIZE = 1e-3f;
+  private static final float MIN_SIZE = 1e-3f;
 
   /**
    * Adds {@value #KERNELS} new kernels.
@@ -47,7 +47,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
     return Stream.of(
             shareOfSteps(graph.apply("Greater", outputs, graph.apply("Mul", size, shares))),
             graph.apply("Sqrt", shareOfSteps(wins(outputs))),
-            graph.apply("Log", graph.apply("Add", size, graph.number(LEAST_SIZE))),
+            graph.apply("Log", graph.apply("Add", size, graph.number(MIN_SIZE))),
             graph.apply("Sqrt", graph.apply("Abs", overTime("ReduceMax", outputs))))
         .map(feature -> graph.apply("Flatten", feature))
         .toList();
@@ -72,7 +72,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
 
   /** It looks at a few channels, most often at one, and has the mean 0 in each. */
   private float[] kernel() {
-    int most = Math.min(channels, MOST_CHANNELS_OF_KERNEL);
+    int most = Math.min(channels, MAX_CHANNELS_OF_KERNEL);
     int used = (int) StrictMath.pow(most + 1, random.nextDouble());
     float[] kernel = new float[channels * LENGTH];
     for (int i = 0; i < used; i++) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements Embedding {
   private static final double GIGAFLOPS_OF_SPECTRUM = 0.05;
   private static final int SECONDS_PER_JOB = 120;
-  private static final int MOST_ITEMS_PER_JOB = 128;
+  private static final int MAX_ITEMS_PER_JOB = 128;
 
   /** Below -60 dB, a clip stays quieter than others. */
   private static final float QUIETEST_PEAK = 1e-3f;
@@ -48,7 +48,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
 
   @Override
   public int itemsPerJob() {
-    return Math.min(MOST_ITEMS_PER_JOB, SECONDS_PER_JOB * SoundPreparation.RATE / samples);
+    return Math.min(MAX_ITEMS_PER_JOB, SECONDS_PER_JOB * SoundPreparation.RATE / samples);
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public record RecordingSketch(int channels, int steps) implements ItemView {
   /** Changes are compared by their logarithms; smaller ones than this are all alike. */
-  private static final float LEAST_CHANGE = 0.01f;
+  private static final float MIN_CHANGE = 0.01f;
 
   public RecordingSketch {
     NoveltyDetector.require(
@@ -43,7 +43,7 @@ public record RecordingSketch(int channels, int steps) implements ItemView {
       sketch.put((float) mean(first, steps, at -> item[at]));
       for (int lag : lags()) {
         double change = mean(first, steps - lag, at -> Math.abs(item[at + lag] - item[at]));
-        sketch.put((float) StrictMath.log(change + LEAST_CHANGE));
+        sketch.put((float) StrictMath.log(change + MIN_CHANGE));
       }
     }
     return sketch.array();
@@ -66,7 +66,7 @@ public record RecordingSketch(int channels, int steps) implements ItemView {
           graph.apply(
               "Sub", graph.slice(values, 2, lag, steps), graph.slice(values, 2, 0, steps - lag));
       String change = graph.apply("GlobalAveragePool", graph.apply("Abs", changes));
-      parts.add(graph.apply("Log", graph.apply("Add", change, graph.number(LEAST_CHANGE))));
+      parts.add(graph.apply("Log", graph.apply("Add", change, graph.number(MIN_CHANGE))));
     }
     return graph.apply("Flatten", graph.concat(2, parts));
   }

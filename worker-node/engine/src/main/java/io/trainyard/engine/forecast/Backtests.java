@@ -19,16 +19,16 @@ import java.util.stream.LongStream;
  * @param step called between pieces of work; it may throw to stop
  */
 record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable step) {
-  private static final int MOST_SERIES = 100;
-  private static final int MOST_ORIGINS = 16;
+  private static final int MAX_SERIES = 100;
+  private static final int MAX_ORIGINS = 16;
 
   /** Of all series together, because a pretrained member takes a while for each. */
-  private static final int MOST_FORECASTS = 300;
+  private static final int MAX_FORECASTS = 300;
 
   private static final int AT_ONCE = 32;
 
   static int mostForecasts(ForecastPreparation model) {
-    return Math.min(MOST_FORECASTS, MOST_ORIGINS * model.history().size());
+    return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
   }
 
   /** The oldest first. */
@@ -84,7 +84,7 @@ record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable 
             all.stream()
                 .filter(series -> series.first() < model.cutoff() && series.end() > model.cutoff())
                 .toList());
-    int count = Math.min(MOST_SERIES, sorted.size());
+    int count = Math.min(MAX_SERIES, sorted.size());
     return IntStream.range(0, count)
         .mapToObj(i -> sorted.get((2 * i + 1) * sorted.size() / (2 * count)))
         .toList();
@@ -102,7 +102,7 @@ record Backtests(ForecastPreparation model, ForecastEnsemble ensemble, Runnable 
     long end = ends.length == 0 ? model.cutoff() : ends[ends.length / 2];
     long room = Math.max(0, end - model.horizon() - model.cutoff());
     long count =
-        Math.min(room + 1, Math.min(MOST_ORIGINS, MOST_FORECASTS / Math.max(1, tested.size())));
+        Math.min(room + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
     return LongStream.range(0, count)
         .map(i -> model.cutoff() + i * room / Math.max(1, count - 1))
         .toArray();

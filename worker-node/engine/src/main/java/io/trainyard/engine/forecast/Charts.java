@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what the control center and the report draw of a forecast. */
 record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> backtests) {
-  private static final int FEWEST_VALUES = 120;
-  private static final int MOST_VALUES = 1500;
+  private static final int MIN_VALUES = 120;
+  private static final int MAX_VALUES = 1500;
 
   /** The series with backtests that have the largest values. */
   List<Series> shown(List<Series> all) {
@@ -31,8 +31,7 @@ record Charts(ForecastPreparation model, List<Double> margins, List<Backtest> ba
   }
 
   ForecastChart of(Series series, List<PredictedNumber> forecast) {
-    long wanted =
-        Math.min(MOST_VALUES, Math.max(FEWEST_VALUES, 2 * (series.end() - model.cutoff())));
+    long wanted = Math.min(MAX_VALUES, Math.max(MIN_VALUES, 2 * (series.end() - model.cutoff())));
     long first = Math.max(series.first(), series.end() - wanted);
     List<@Nullable Double> values = new ArrayList<>();
     for (long time = first; time < series.end(); time++) {

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
  */
 record ConformalIntervals(ForecastPreparation model) {
   static final double HOLDS = 0.9;
-  private static final double LEAST_GROWTH = 0.1;
-  private static final double MOST_GROWTH = 0.8;
+  private static final double MIN_GROWTH = 0.1;
+  private static final double MAX_GROWTH = 0.8;
   private static final int RECENT = 100;
 
   /** A change counts as at most so many typical ones, so that a shock is soon forgotten. */
-  private static final double MOST_CHANGE = 5;
+  private static final double MAX_CHANGE = 5;
 
   /** A series stood still at an origin if its usual error is so many times larger at its end. */
   private static final double STILL = 10;
@@ -120,9 +120,7 @@ record ConformalIntervals(ForecastPreparation model) {
     double growth =
         StrictMath.log(ratio(halves, Miss::size))
             / StrictMath.log(ratio(halves, miss -> miss.ahead() + 1));
-    return Double.isNaN(growth)
-        ? LEAST_GROWTH
-        : Math.max(LEAST_GROWTH, Math.min(MOST_GROWTH, growth));
+    return Double.isNaN(growth) ? MIN_GROWTH : Math.max(MIN_GROWTH, Math.min(MAX_GROWTH, growth));
   }
 
   private static double ratio(Map<Boolean, List<Miss>> halves, ToDoubleFunction<Miss> of) {
@@ -147,7 +145,7 @@ record ConformalIntervals(ForecastPreparation model) {
             .mapToDouble(i -> Math.abs(values[i] - values[i - season]))
             .toArray();
     // Models of 0.3.0 have measured their margins without this limit.
-    double most = model.source().reading() == null ? Double.MAX_VALUE : MOST_CHANGE * typical(all);
+    double most = model.source().reading() == null ? Double.MAX_VALUE : MAX_CHANGE * typical(all);
     DoubleSummaryStatistics changes =
         DoubleStream.of(all).map(change -> Math.min(most, change)).summaryStatistics();
     double size = Math.abs(values[values.length - 1]);

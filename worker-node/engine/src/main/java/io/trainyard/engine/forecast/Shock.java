@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * backtests.
  */
 record Shock(long first, long last) {
-  private static final int FEWEST_ORIGINS = 8;
+  private static final int MIN_ORIGINS = 8;
 
   /** In medians of the origins' errors: the worst of a shock, and the others that belong to it. */
   private static final double PEAK = 6;
@@ -22,7 +22,7 @@ record Shock(long first, long last) {
   static Optional<Shock> among(SortedMap<Long, Double> errorsByOrigin) {
     List<Long> origins = List.copyOf(errorsByOrigin.keySet());
     List<Double> errors = List.copyOf(errorsByOrigin.values());
-    if (errors.size() < FEWEST_ORIGINS) {
+    if (errors.size() < MIN_ORIGINS) {
       return Optional.empty();
     }
     double median = errors.stream().sorted().toList().get((errors.size() - 1) / 2);

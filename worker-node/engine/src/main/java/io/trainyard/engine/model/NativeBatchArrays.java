@@ -12,7 +12,7 @@ import org.nd4j.linalg.factory.Nd4j;
 
 /** The native arrays for batches: a reusable pair for each of the last few batch sizes. */
 final class NativeBatchArrays {
-  private static final int MOST_SIZES = 4;
+  private static final int MAX_SIZES = 4;
 
   private final NetworkLayout layout;
   private final Map<Integer, Pair> bySize = new LinkedHashMap<>(8, 0.75f, /* accessOrder= */ true);
@@ -42,7 +42,7 @@ final class NativeBatchArrays {
 
   private Pair pair(int items) {
     Pair pair = bySize.computeIfAbsent(items, this::create);
-    if (bySize.size() > MOST_SIZES) {
+    if (bySize.size() > MAX_SIZES) {
       Integer eldest = bySize.keySet().iterator().next();
       close(Objects.requireNonNull(bySize.remove(eldest)));
     }

@@ -15,7 +15,7 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  */
 final class NetworkNumbers {
   /** 12 MB with Adam's moments. */
-  private static final int MOST_PARAMETERS_IN_HEAP = 1_000_000;
+  private static final int MAX_PARAMETERS_IN_HEAP = 1_000_000;
 
   private final MultiLayerNetwork network;
   private final boolean moves;
@@ -27,7 +27,7 @@ final class NetworkNumbers {
    */
   NetworkNumbers(MultiLayerNetwork network, boolean fast) {
     this.network = network;
-    this.moves = fast && network.numParams() <= MOST_PARAMETERS_IN_HEAP;
+    this.moves = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
     this.parameters = of(network.params());
   }
 

@@ -19,7 +19,7 @@ import java.util.zip.ZipFile;
 /** The entries of a model file that have {@link Trees}: one for each kind and network. */
 final class TreeEntries {
   /** Several times as much as any run grows. */
-  private static final int MOST_BYTES = 32 << 20;
+  private static final int MAX_BYTES = 32 << 20;
 
   private TreeEntries() {}
 
@@ -51,7 +51,7 @@ final class TreeEntries {
   /** Reads those of an untrusted file; one for each network. */
   static List<AddedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
     List<AddedTrees> all = new ArrayList<>();
-    int room = MOST_BYTES;
+    int room = MAX_BYTES;
     for (int network = 0; network < provenance.networkCount(); network++) {
       Map<TreeKind, Trees> own = new EnumMap<>(TreeKind.class);
       for (TreeKind kind : TreeKind.values()) {
@@ -71,7 +71,7 @@ final class TreeEntries {
     try (InputStream in = zip.getInputStream(entry)) {
       byte[] bytes = in.readNBytes(room + 1);
       if (bytes.length > room) {
-        throw new InvalidModelException("has more than " + MOST_BYTES + " bytes of trees");
+        throw new InvalidModelException("has more than " + MAX_BYTES + " bytes of trees");
       }
       return bytes;
     }

@@ -18,7 +18,7 @@ enum PictureAdvice {
   /** From scratch: with so many tiny or grey pictures, encoding takes long and gains little. */
   ENOUGH_PLAIN_PICTURES;
 
-  private static final int FEWEST_PIXELS = 24;
+  private static final int MIN_PIXELS = 24;
   private static final int TINY_PIXELS = 48;
   private static final int MANY_PICTURES = 5_000;
 
@@ -27,7 +27,7 @@ enum PictureAdvice {
 
   static PictureAdvice of(ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
     int side = Math.max(picture.length(0), picture.length(1));
-    if (side < FEWEST_PIXELS) {
+    if (side < MIN_PIXELS) {
       return TOO_SMALL;
     }
     if (fit == PicturePreparation.Fit.DRAWING) {

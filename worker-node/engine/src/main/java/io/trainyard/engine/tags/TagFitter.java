@@ -16,7 +16,7 @@ final class TagFitter {
 
   private static final double OFFSET_PRIOR = 2;
   private static final int NEWTON_STEPS = 12;
-  private static final int MOST_SHARED_ANSWERS = 200_000;
+  private static final int MAX_SHARED_ANSWERS = 200_000;
 
   /** A tag of so many items is halfway between the shared threshold and its own best. */
   private static final double ITEMS_FOR_HALF = 1000;
@@ -29,7 +29,7 @@ final class TagFitter {
   static List<PlattScaling> fit(List<HeldOutAnswer> heldOut) {
     int tags = heldOut.get(0).answer().length;
     List<HeldOutAnswer> some =
-        heldOut.subList(0, Math.min(heldOut.size(), MOST_SHARED_ANSWERS / tags));
+        heldOut.subList(0, Math.min(heldOut.size(), MAX_SHARED_ANSWERS / tags));
     PlattScaling shared = platt(some, 0, tags, PlattScaling.NONE, 1);
     List<PlattScaling> scales =
         IntStream.range(0, tags)

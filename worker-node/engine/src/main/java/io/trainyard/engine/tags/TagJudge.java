@@ -31,7 +31,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
   private static final double DOUBTFUL = 0.97;
 
   /** A tag of fewer items is missed by chance, or is a slip that the preview has named. */
-  private static final int FEWEST_MISSED = 5;
+  private static final int MIN_ITEMS_OF_MISSED_TAG = 5;
 
   @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
   record OfTags(Position position, BitSet actual, BitSet given, float[] probabilities)
@@ -162,7 +162,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < LEAST_OVERFITTING
+    return heldOutError - learnedError < MIN_OVERFITTING
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING_TAGS.with(
@@ -175,7 +175,7 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
   @Override
   public Optional<Finding> rareLabelMissed(List<JudgedAnswer> answers, Estimate estimate) {
     return classFigures(answers).stream()
-        .filter(tag -> tag.correct() == 0 && tag.items() >= FEWEST_MISSED)
+        .filter(tag -> tag.correct() == 0 && tag.items() >= MIN_ITEMS_OF_MISSED_TAG)
         .max(Comparator.comparingLong(ClassFigures::items))
         .map(tag -> FindingCode.TAG_MISSED.with(Remedy.addData(), tag.name(), (int) tag.items()));
   }

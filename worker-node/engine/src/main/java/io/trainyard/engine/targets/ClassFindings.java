@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /** Findings about single classes. */
 record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answers) {
 
-  private static final int FEWEST_RARE_ITEMS = 5;
-  private static final int FEWEST_CONFUSIONS = 8;
+  private static final int MIN_RARE_ITEMS = 5;
+  private static final int MIN_CONFUSIONS = 8;
 
   /**
    * Whether more answers are right than if the same answers were dealt out at random: Cohen's kappa
@@ -41,7 +41,7 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
   /** Whether a class has at most a third of the usual items: of two, at most 22 %. */
   boolean isRare(ClassFigures one) {
     double squares = classes.stream().mapToDouble(any -> (double) any.items() * any.items()).sum();
-    return one.items() >= FEWEST_RARE_ITEMS && 3.0 * one.items() * answers.size() <= squares;
+    return one.items() >= MIN_RARE_ITEMS && 3.0 * one.items() * answers.size() <= squares;
   }
 
   static boolean isMissed(ClassFigures one) {
@@ -92,7 +92,7 @@ record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answ
     int mistakes = pairs.values().stream().mapToInt(Integer::intValue).sum();
     double leastShare = Math.max(0.25, 2.0 / (count * (count - 1) / 2.0));
     return pairs.entrySet().stream()
-        .filter(pair -> pair.getValue() >= Math.max(FEWEST_CONFUSIONS, leastShare * mistakes))
+        .filter(pair -> pair.getValue() >= Math.max(MIN_CONFUSIONS, leastShare * mistakes))
         .max(Map.Entry.comparingByValue())
         .flatMap(
             pair ->

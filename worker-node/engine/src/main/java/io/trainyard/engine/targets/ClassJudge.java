@@ -125,7 +125,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < LEAST_OVERFITTING
+    return heldOutError - learnedError < MIN_OVERFITTING
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING.with(

@@ -15,7 +15,7 @@ final class DoubtfulLabelThreshold {
   /** They are, too, if their overlap alone leaves this share, and most labels agree. */
   private static final double HARDLY_OVERLAPPING = 0.1;
 
-  private static final double MOST_WRONG_LABELS = 1 / 6.0;
+  private static final double MAX_WRONG_LABELS = 1 / 6.0;
 
   /** The mistakes of overlap spread over about so many times as many answers. */
   private static final int UNSURE_PER_MISTAKE = 3;
@@ -34,7 +34,7 @@ final class DoubtfulLabelThreshold {
     double overlap = Math.max(0, error - errorOf(unsureFirst.subList(count / 2, count)));
     boolean separated =
         error <= SEPARATED * errorOfGuessing
-            || (error <= MOST_WRONG_LABELS && overlap <= HARDLY_OVERLAPPING * errorOfGuessing);
+            || (error <= MAX_WRONG_LABELS && overlap <= HARDLY_OVERLAPPING * errorOfGuessing);
     int unsure = (int) (count * Math.min(0.5, UNSURE_PER_MISTAKE * overlap));
     return separated ? unsureFirst.get(unsure).ofPredicted() : Double.POSITIVE_INFINITY;
   }

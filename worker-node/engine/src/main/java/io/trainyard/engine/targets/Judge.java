@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Judge {
   /** A smaller difference between the shares of right answers is not worth a finding. */
-  double LEAST_OVERFITTING = 0.1;
+  double MIN_OVERFITTING = 0.1;
 
   /**
    * What the mean of several networks gains on one item.

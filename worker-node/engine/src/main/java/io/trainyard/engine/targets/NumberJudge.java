@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Judges the answers of a model that predicts a number. */
 record NumberJudge(Numbers target, Calibration calibration) implements Judge {
 
-  private static final int MOST_POINTS = 500;
+  private static final int MAX_POINTS = 500;
 
   /**
    * A label is doubtful if its residual is so many times the one that a tenth exceed: five
@@ -134,7 +134,7 @@ record NumberJudge(Numbers target, Calibration calibration) implements Judge {
   @Override
   public List<NumberErrors.Point> points(List<JudgedAnswer> answers) {
     List<OfNumber> all = own(answers);
-    int count = Math.min(MOST_POINTS, all.size());
+    int count = Math.min(MAX_POINTS, all.size());
     return IntStream.range(0, count)
         .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))
         .map(answer -> new NumberErrors.Point(answer.actual(), answer.predicted()))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
   /** With fewer items, tenths would be made up. */
-  private static final int FEWEST_ITEMS = 10;
+  private static final int MIN_ITEMS = 10;
 
   /** In standard errors of the ROC area of guessing. */
   private static final double CLEARLY = 3;
@@ -26,7 +26,7 @@ record RareClasses(ClassFindings all, ToIntFunction<Position> groupOf) {
         IntStream.range(0, all.classes().size())
             .filter(i -> all.isRare(all.classes().get(i)))
             .toArray();
-    if (rare.length != 1 || all.classes().get(rare[0]).items() < FEWEST_ITEMS) {
+    if (rare.length != 1 || all.classes().get(rare[0]).items() < MIN_ITEMS) {
       return null;
     }
     ClassFigures own = all.classes().get(rare[0]);

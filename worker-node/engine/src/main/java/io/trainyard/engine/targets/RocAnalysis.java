@@ -19,7 +19,7 @@ final class RocAnalysis {
   private static final int STEPS = 100;
 
   /** Java would write a smaller one with an exponent. */
-  private static final double LEAST_PROPOSED = 0.001;
+  private static final double MIN_PROPOSED = 0.001;
 
   /** Ascending, for the items of the first class and for those of the second. */
   private final double[] ofFirst;
@@ -81,7 +81,7 @@ final class RocAnalysis {
         DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond))
             .average()
             .orElseThrow();
-    return rounded(Math.max(LEAST_PROPOSED, Math.min(1 - LEAST_PROPOSED, mean)));
+    return rounded(Math.max(MIN_PROPOSED, Math.min(1 - MIN_PROPOSED, mean)));
   }
 
   /** Two digits of the distance from 0 or 1, so that a user can type it: 0.045, or 0.955. */

@@ -17,7 +17,7 @@ final class FallbackNetwork implements AutoCloseable {
   private static final int ITERATIONS_BETWEEN_COPIES = 200;
 
   /** 16 MB, which stay in the heap. A larger network needs its memory for learning. */
-  private static final int MOST_MOMENTS = 4_000_000;
+  private static final int MAX_MOMENTS = 4_000_000;
 
   private final LearningNetwork network;
   private final ExplosionDetector explosion;
@@ -67,7 +67,7 @@ final class FallbackNetwork implements AutoCloseable {
   }
 
   boolean hasRoomForMoments() {
-    return network.liveState().updater().length() <= MOST_MOMENTS;
+    return network.liveState().updater().length() <= MAX_MOMENTS;
   }
 
   /** Uses the copy of a training that keeps its best network anyway, which saves memory. */

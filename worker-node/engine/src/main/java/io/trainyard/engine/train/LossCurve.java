@@ -15,7 +15,7 @@ public final class LossCurve {
   private static final int USUAL_STEP = 10;
 
   /** A short training takes smaller steps, so that it has this number of points. */
-  private static final int FEWEST_POINTS = 50;
+  private static final int MIN_POINTS = 50;
 
   /** A chart cannot show more, and a small network makes thousands of iterations a second. */
   private static final double SHORTEST_SECONDS = 0.05;
@@ -86,7 +86,7 @@ public final class LossCurve {
    */
   boolean isDue(long inEpoch, long total) {
     long left = iterationsPerEpoch - inEpoch;
-    long step = Math.max(1, Math.min(USUAL_STEP, total / FEWEST_POINTS));
+    long step = Math.max(1, Math.min(USUAL_STEP, total / MIN_POINTS));
     // The mean of a few items at the end of an epoch would be a spike.
     boolean leavesLittle = 2 * left < step || (left == 1 && endsWithSmallBatch);
     boolean longEnough = seconds >= SHORTEST_SECONDS || iterations >= total / KEPT_POINTS;

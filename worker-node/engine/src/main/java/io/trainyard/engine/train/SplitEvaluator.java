@@ -17,7 +17,7 @@ public final class SplitEvaluator {
   private static final int BATCH = 256;
 
   /** 16 MB, which is fewer items if they are large. */
-  private static final int MOST_NUMBERS = 4 << 20;
+  private static final int MAX_NUMBERS = 4 << 20;
 
   private final List<Network> networks;
   private final TrainingListener listener;
@@ -38,7 +38,7 @@ public final class SplitEvaluator {
     int fitting =
         network.hyperparameters().fineTunes()
             ? TunableEncoder.ITEMS_AT_ONCE
-            : MOST_NUMBERS / network.layout().itemShape().size();
+            : MAX_NUMBERS / network.layout().itemShape().size();
     this.batch = network.newBatch(Math.max(1, Math.min(BATCH, fitting)));
   }
 

@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 /** Each tree fits the squared error from 0, so a leaf is the mean of its rows' right outputs. */
 final class Forest implements Ensemble {
   /** A tiny class is repeated, or it would leave the trees hardly any rows of the others. */
-  private static final int FEWEST_DRAWN = 30;
+  private static final int MIN_DRAWN_ROWS = 30;
 
   private final TreeRows rows;
   private final int outputs;
@@ -40,7 +40,7 @@ final class Forest implements Ensemble {
     int smallest = Arrays.stream(counts).filter(count -> count > 0).min().orElseThrow();
     float[] draws = new float[counts.length];
     for (int i = 0; i < draws.length; i++) {
-      draws[i] = (float) Math.max(FEWEST_DRAWN, smallest) / Math.max(1, counts[i]);
+      draws[i] = (float) Math.max(MIN_DRAWN_ROWS, smallest) / Math.max(1, counts[i]);
     }
     return draws;
   }

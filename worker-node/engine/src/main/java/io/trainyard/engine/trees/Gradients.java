@@ -6,7 +6,7 @@ package io.trainyard.engine.trees;
  */
 final class Gradients {
   /** A hessian of zero would mark a bin as empty. */
-  private static final float LEAST_HESSIAN = 1e-16f;
+  private static final float MIN_HESSIAN = 1e-16f;
 
   private final int stride;
   private final float[] pairs;
@@ -28,7 +28,7 @@ final class Gradients {
 
   void set(int row, int output, float gradient, float hessian) {
     pairs[row * stride + 2 * output] = gradient;
-    pairs[row * stride + 2 * output + 1] = Math.max(LEAST_HESSIAN, hessian);
+    pairs[row * stride + 2 * output + 1] = Math.max(MIN_HESSIAN, hessian);
   }
 
   double[] sum(int[] rows, int from, int to) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class InputSurvey {
   /** A tree can take a category with fewer values apart by itself. */
-  private static final int FEWEST_VALUES = 5;
+  private static final int MIN_VALUES = 5;
 
   /** A value of a category stays an input of its own if one row in so many has it. */
   private static final int FREQUENT = 20;
@@ -47,7 +47,7 @@ final class InputSurvey {
     List<Category> found = new ArrayList<>();
     for (int first = 0; first < ones.size(); ) {
       int end = endOfCategory(first);
-      if (end - first >= FEWEST_VALUES) {
+      if (end - first >= MIN_VALUES) {
         found.add(new Category(first, end));
       }
       first = Math.max(end, first + 1);

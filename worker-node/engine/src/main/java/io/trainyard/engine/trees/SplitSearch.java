@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SplitSearch {
   /** Smaller gains are rounding errors. */
-  private static final double LEAST_GAIN = 1e-6;
+  private static final double MIN_GAIN = 1e-6;
 
   private final BinnedColumn[] columns;
   private final Gradients gradients;
@@ -32,7 +32,7 @@ final class SplitSearch {
 
   /** Null if no split of the first {@code count} candidate columns gains anything. */
   @Nullable Split best(TreeNode node, int[] rows, int[] candidates, int count) {
-    bestScore = LEAST_GAIN;
+    bestScore = MIN_GAIN;
     for (int i = 0; i < stride; i += 2) {
       bestScore += score(node.sums[i], node.sums[i + 1]);
     }

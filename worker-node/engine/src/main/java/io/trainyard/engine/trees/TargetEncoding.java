@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
  */
 final class TargetEncoding {
   /** A value counts as if it also had at most so many average rows. */
-  private static final float MOST_SMOOTHING = 3;
+  private static final float MAX_SMOOTHING = 3;
 
-  private static final float LEAST_SMOOTHING = 0.1f;
+  private static final float MIN_SMOOTHING = 0.1f;
   private static final int PARTS = 5;
 
   private final int first;
@@ -53,13 +53,13 @@ final class TargetEncoding {
             .mapToDouble(
                 row ->
                     deviations[row]
-                        - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), LEAST_SMOOTHING)))
+                        - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), MIN_SMOOTHING)))
             .map(error -> error * error)
             .average()
             .orElseThrow();
     return unexplained >= all
-        ? MOST_SMOOTHING
-        : Math.max(LEAST_SMOOTHING, Math.min(MOST_SMOOTHING, unexplained / (all - unexplained)));
+        ? MAX_SMOOTHING
+        : Math.max(MIN_SMOOTHING, Math.min(MAX_SMOOTHING, unexplained / (all - unexplained)));
   }
 
   /** Without the row's own part of the rows, or its label would be among its inputs. */

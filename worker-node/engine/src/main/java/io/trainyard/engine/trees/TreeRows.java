@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
  * the categories. Stored splits are interleaved, so the first items are a fair sample.
  */
 final class TreeRows {
-  private static final int MOST_ROWS = 500_000;
-  private static final int MOST_MEANS_OF_CATEGORY = 8;
+  private static final int MAX_ROWS = 500_000;
+  private static final int MAX_MEANS_OF_CATEGORY = 8;
   private static final int BATCH_NUMBERS = 100_000;
 
   private final int inputs;
@@ -51,7 +51,7 @@ final class TreeRows {
       SplitData split, int inputs, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
     InputSurvey survey = new InputSurvey(inputs);
-    long items = Math.min(MOST_ROWS, split.items());
+    long items = Math.min(MAX_ROWS, split.items());
     if (!read(split, inputs, items, survey::add, stopped)) {
       return Optional.empty();
     }
@@ -93,7 +93,7 @@ final class TreeRows {
 
   /** The share of one of two classes says all; many classes share the bits of their numbers. */
   private int meansOfCategory() {
-    if (outputs > MOST_MEANS_OF_CATEGORY) {
+    if (outputs > MAX_MEANS_OF_CATEGORY) {
       return Integer.SIZE - Integer.numberOfLeadingZeros(outputs - 1);
     }
     return outputs == 2 ? 1 : outputs;
@@ -104,8 +104,7 @@ final class TreeRows {
     double[] values = new double[rows];
     for (int i = 0; i < wanted.length; i++) {
       int output = i % outputs;
-      boolean counts =
-          outputs > MOST_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
+      boolean counts = outputs > MAX_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
       values[i / outputs] += counts ? wanted[i] : 0;
     }
     return values;

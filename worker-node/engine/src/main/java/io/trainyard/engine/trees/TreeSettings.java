@@ -6,19 +6,19 @@ package io.trainyard.engine.trees;
  */
 record TreeSettings(int rows, int width, int outputs, int folds) {
   private static final int FOREST_TREES = 40;
-  private static final int FEWEST_ROUNDS = 50;
+  private static final int MIN_ROUNDS = 50;
   private static final int USUAL_ROUNDS = 300;
-  private static final int MOST_ROUNDS = 1000;
+  private static final int MAX_ROUNDS = 1000;
   private static final int ROWS_OF_ROUND = 10;
-  private static final int FEWEST_COLUMNS = 3;
+  private static final int MIN_COLUMNS = 3;
   private static final double RATE = 0.06;
   private static final double HIGHEST_RATE = 0.3;
 
   /** Cells times outputs times rounds that one core boosts in about half a minute. */
-  private static final double MOST_WORK = 4e9;
+  private static final double MAX_WORK = 4e9;
 
   /** 4 MB for each kind. */
-  private static final int MOST_NUMBERS = 1_000_000;
+  private static final int MAX_NUMBERS = 1_000_000;
 
   /**
    * How each tree grows.
@@ -40,25 +40,25 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
 
   /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
   static int mostCells(int outputs, int folds) {
-    double affordable = 4 * MOST_WORK / folds / outputs / (FEWEST_ROUNDS + FOREST_TREES);
+    double affordable = 4 * MAX_WORK / folds / outputs / (MIN_ROUNDS + FOREST_TREES);
     return (int) Math.min(8_000_000, affordable);
   }
 
   int trees(TreeKind kind) {
-    double affordable = MOST_WORK / folds / rows / width / outputs;
+    double affordable = MAX_WORK / folds / rows / width / outputs;
     return switch (kind) {
-      case BOOSTED -> (int) Math.max(FEWEST_ROUNDS, Math.min(wantedRounds(), affordable));
+      case BOOSTED -> (int) Math.max(MIN_ROUNDS, Math.min(wantedRounds(), affordable));
       case FOREST -> FOREST_TREES;
     };
   }
 
   private int wantedRounds() {
-    return Math.max(USUAL_ROUNDS, Math.min(MOST_ROUNDS, rows / ROWS_OF_ROUND));
+    return Math.max(USUAL_ROUNDS, Math.min(MAX_ROUNDS, rows / ROWS_OF_ROUND));
   }
 
   Growth of(TreeKind kind, double leastLeaf) {
     int ofLeaf = 1 + outputs + Trees.BRANCH_LENGTH;
-    int leaves = Math.max(8, MOST_NUMBERS / folds / trees(kind) / ofLeaf);
+    int leaves = Math.max(8, MAX_NUMBERS / folds / trees(kind) / ofLeaf);
     return switch (kind) {
       case BOOSTED ->
           new Growth(
@@ -91,6 +91,6 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
 
   /** With too few columns to choose among, a branch splits on noise. */
   private int columns(double share) {
-    return Math.max(FEWEST_COLUMNS, (int) (share * width));
+    return Math.max(MIN_COLUMNS, (int) (share * width));
   }
 }

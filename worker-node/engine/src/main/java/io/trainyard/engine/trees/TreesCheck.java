@@ -3,7 +3,7 @@ package io.trainyard.engine.trees;
 /** Checks that untrusted numbers are {@link Trees} that end and stay within their arrays. */
 final class TreesCheck {
   /** Deeper than any tree that is grown here, and shallow enough for the stack. */
-  private static final int MOST_DEPTH = 64;
+  private static final int MAX_DEPTH = 64;
 
   private final float[] numbers;
   private final int inputs;
@@ -41,7 +41,7 @@ final class TreesCheck {
       skip(outputs);
       return;
     }
-    require(depth < MOST_DEPTH);
+    require(depth < MAX_DEPTH);
     skip(1);
     int distance = whole(Trees.BRANCH_LENGTH, numbers.length);
     node(depth + 1);

@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  */
 public record FinalItems(TunableEncoder encoder, int firstTested, int tested, int assessed) {
   /** The assessment sees a tenth of the training items, but at least so many. */
-  private static final int FEWEST_ASSESSED = 200;
+  private static final int MIN_ASSESSED_ITEMS = 200;
 
   private static final int ASSESSED_OF_A_CLASS = 15;
 
   public static FinalItems of(TunableEncoder encoder, ItemFile items, int classes) {
     int training = items.items(Split.TRAINING);
-    int fewest = Math.max(FEWEST_ASSESSED, ASSESSED_OF_A_CLASS * classes);
+    int fewest = Math.max(MIN_ASSESSED_ITEMS, ASSESSED_OF_A_CLASS * classes);
     return new FinalItems(
         encoder,
         items.start(Split.TEST),

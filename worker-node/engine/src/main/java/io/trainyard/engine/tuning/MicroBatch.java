@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 @SuppressWarnings("ArrayRecordComponent")
 record MicroBatch(int[] items, float[][] trunk) {
   /** With fewer, a product mostly waits for its weights to come from memory. */
-  private static final int FEWEST_TOKENS = 176;
+  private static final int MIN_TOKENS = 176;
 
   /** Divides consecutive items, from this place on, into parts with about equally many tokens. */
   static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> counter) {
     int[] tokens = Stream.of(rows).mapToInt(counter).toArray();
     int all = IntStream.of(tokens).sum();
     // A power of two keeps the usual numbers of threads busy to the end.
-    long count = Integer.highestOneBit(Math.max(1, all / FEWEST_TOKENS));
+    long count = Integer.highestOneBit(Math.max(1, all / MIN_TOKENS));
     while (divide(tokens, count).stream().anyMatch(part -> overflows(part, tokens))) {
       count *= 2;
     }
@@ -40,7 +40,7 @@ record MicroBatch(int[] items, float[][] trunk) {
 
   private static boolean overflows(int[] part, int[] tokens) {
     return part.length > 1
-        && IntStream.of(part).map(row -> tokens[row]).sum() > TailPass.MOST_TOKENS;
+        && IntStream.of(part).map(row -> tokens[row]).sum() > TailPass.MAX_TOKENS;
   }
 
   /** The longest items come first, so that the short ones even out the last parts. */

@@ -16,7 +16,7 @@ final class TailPass {
    * Limits the activations in the heap. Further tokens, as in a row with several long texts, pass
    * forward twice.
    */
-  static final int MOST_TOKENS = 416;
+  static final int MAX_TOKENS = 416;
 
   private final TransformerPass pass;
   private final int width;
@@ -35,7 +35,7 @@ final class TailPass {
     for (float[] sequence : sequences) {
       if (sequence.length > room) {
         groups.add(new ArrayList<>());
-        room = MOST_TOKENS * width;
+        room = MAX_TOKENS * width;
       }
       groups.get(groups.size() - 1).add(sequence);
       room -= sequence.length;

@@ -58,7 +58,7 @@ final class TuningNetwork implements AutoCloseable {
    */
   int mostAtOnce() {
     long each =
-        TailPass.MOST_TOKENS * tail.transformer().bytesPerToken()
+        TailPass.MAX_TOKENS * tail.transformer().bytesPerToken()
             + (long) Float.BYTES * values.length;
     return Integer.highestOneBit(
         (int) Math.max(1, Runtime.getRuntime().maxMemory() * HEAP_SHARE / each));

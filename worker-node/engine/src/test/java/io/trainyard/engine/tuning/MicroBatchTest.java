@@ -25,7 +25,7 @@ class MicroBatchTest {
           seen.add(part.items()[i]);
         }
         assertThat(Stream.of(part.trunk()).mapToInt(row -> row.length).sum())
-            .isLessThanOrEqualTo(TailPass.MOST_TOKENS);
+            .isLessThanOrEqualTo(TailPass.MAX_TOKENS);
       }
       assertThat(seen).hasSize(rows.length).doesNotHaveDuplicates();
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Chooses the encoder and the defaults of a run that fine-tunes, and checks its settings. */
 record FineTuningChoice(TrainingData data, ClusterResources cluster) {
   /** The positions of more would take too much of a worker's heap. */
-  private static final int MOST_ITEMS = 1_000_000;
+  private static final int MAX_ITEMS = 1_000_000;
 
   private static final List<HyperparameterDefinition<?>> EXCLUDED =
       List.of(
@@ -84,12 +84,11 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
     if (data.splitEncoder(spec.hyperparameters()).isEmpty()) {
       throw withoutEncoder();
     }
-    if (data.view().items() > MOST_ITEMS) {
-      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MOST_ITEMS));
+    if (data.view().items() > MAX_ITEMS) {
+      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MAX_ITEMS));
     }
     if (!canCompare(data)) {
-      throw refusal(
-          CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedAnswers.FEWEST_ITEMS));
+      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedAnswers.MIN_ITEMS));
     }
     for (HyperparameterDefinition<?> setting : EXCLUDED) {
       if (DatasetCompatibility.isChosen(spec, setting)) {
@@ -100,7 +99,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
   }
 
   static boolean canCompare(TrainingData data) {
-    return data.view().items() - data.view().trainingItems() >= PairedAnswers.FEWEST_ITEMS;
+    return data.view().items() - data.view().trainingItems() >= PairedAnswers.MIN_ITEMS;
   }
 
   static TrainyardException refusal(String why) {

@@ -23,10 +23,10 @@ public record FoldChoice(TrainingData data) {
   private static final int USUAL_FOLDS = 5;
 
   /** With more training and validation items, one network is nearly as good as five. */
-  private static final int MOST_ITEMS = 10_000;
+  private static final int MAX_ITEMS = 10_000;
 
   /** 100 MB as floats, which a worker holds in memory unless it is given unusually little. */
-  private static final long MOST_NUMBERS = 25_000_000;
+  private static final long MAX_NUMBERS = 25_000_000;
 
   /**
    * Adds folds to the choice for a table, recordings or embeddings, unless their number is given.
@@ -59,13 +59,13 @@ public record FoldChoice(TrainingData data) {
   public static long usual(DatasetManifest manifest, NetworkLayout layout) {
     long folds =
         Math.min(USUAL_FOLDS, Math.min(manifest.maxFolds(), FoldLearner.mostFolds(layout)));
-    return isLarge(manifest) || manifest.items() * layout.itemShape().size() > MOST_NUMBERS
+    return isLarge(manifest) || manifest.items() * layout.itemShape().size() > MAX_NUMBERS
         ? 1
         : Math.max(1, folds);
   }
 
   private static boolean isLarge(DatasetManifest manifest) {
-    return manifest.training().items() + manifest.validation().items() > MOST_ITEMS;
+    return manifest.training().items() + manifest.validation().items() > MAX_ITEMS;
   }
 
   /** Adds folds to the defaults of a model type that the user has named. */

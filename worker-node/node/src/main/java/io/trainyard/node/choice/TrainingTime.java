@@ -36,7 +36,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   /** Rows times columns times classes for which one thread grows all trees in a second. */
   private static final double TREE_CELLS = 1e5;
 
-  private static final double MOST_TREE_SECONDS = 60;
+  private static final double MAX_TREE_SECONDS = 60;
 
   /** A step of fine-tuning takes as long as so many forward passes. */
   private static final double PASSES_OF_A_STEP = 2;
@@ -105,7 +105,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   /** Each fold has two jobs, and its boosted trees take longest. */
   private double treeSeconds(Hyperparameters settings, ClusterThreads threads) {
     double cells = items(settings) * data.kind().columns().size() * data.view().classes();
-    double alone = settings.trees() ? Math.min(MOST_TREE_SECONDS, cells / TREE_CELLS) : 0;
+    double alone = settings.trees() ? Math.min(MAX_TREE_SECONDS, cells / TREE_CELLS) : 0;
     return alone / Math.min(threads.all(), settings.folds());
   }
 

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 
 /** Decides whether a run gets trees beside its network, and checks those that a user asks for. */
 record TreeChoice(TrainingData data) {
-  private static final int MOST_COLUMNS = 2000;
+  private static final int MAX_COLUMNS = 2000;
 
   /** Each leaf has a number for each class. */
-  private static final int MOST_CLASSES = 50;
+  private static final int MAX_CLASSES = 50;
 
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     return given.values().containsKey(HyperparameterCatalog.TREES.key())
@@ -42,7 +42,7 @@ record TreeChoice(TrainingData data) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_HYPERPARAMETER,
           HyperparameterCatalog.TREES.key(),
-          CodedReason.of(ReasonCode.TREES_NEED_TABLE, MOST_COLUMNS, MOST_CLASSES));
+          CodedReason.of(ReasonCode.TREES_NEED_TABLE, MAX_COLUMNS, MAX_CLASSES));
     }
   }
 
@@ -50,8 +50,8 @@ record TreeChoice(TrainingData data) {
     int columns = data.kind().columns().size();
     return columns > 0
         && LabelType.of(data.view()).obstacleTo(HyperparameterCatalog.TREES).isEmpty()
-        && columns <= MOST_COLUMNS
-        && data.view().classes() <= MOST_CLASSES
+        && columns <= MAX_COLUMNS
+        && data.view().classes() <= MAX_CLASSES
         && data.embedding(ModelType.MLP, settings).isEmpty();
   }
 }

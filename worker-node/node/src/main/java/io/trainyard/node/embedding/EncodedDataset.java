@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A dataset as an encoder sees it: the jobs that encode it, and their results. For one thread. */
 public final class EncodedDataset implements SharedJobs {
   /** A quarter of the posted jobs, so that other workers find free ones. */
-  private static final int MOST_JOBS_AT_ONCE = 64;
+  private static final int MAX_JOBS_AT_ONCE = 64;
 
   private final StoredEmbeddings stored;
   private final InheritedEmbeddings inherited;
@@ -127,7 +127,7 @@ public final class EncodedDataset implements SharedJobs {
   /** One for each thread: they take as long as one job on one core, and leave others the rest. */
   @Override
   public int atOnce() {
-    return Math.min(MOST_JOBS_AT_ONCE, ComputeThreads.shared().allowed());
+    return Math.min(MAX_JOBS_AT_ONCE, ComputeThreads.shared().allowed());
   }
 
   /** The threads take portions and not whole jobs, because jobs and cores differ in their speed. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InheritedEmbeddings {
   /** Each costs memory, and a read for each job that it cannot serve. */
-  private static final int MOST_VERSIONS = 16;
+  private static final int MAX_VERSIONS = 16;
 
   private final VersionChain own;
   private final StoredEmbeddings stored;
@@ -38,7 +38,7 @@ final class InheritedEmbeddings {
   /** The embeddings that are known, by the index of their item in the job. */
   Map<Integer, ByteBuffer> of(EncodingJob job) {
     if (earlier == null) {
-      earlier = own.newestFirst().skip(1).limit(MOST_VERSIONS).map(this::index).toList();
+      earlier = own.newestFirst().skip(1).limit(MAX_VERSIONS).map(this::index).toList();
     }
     Map<Integer, ByteBuffer> known = new HashMap<>();
     earlier.forEach(version -> copy(version, job, known));

@@ -79,7 +79,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   }
 
   private static Stream<String> keysOf(String key) {
-    int longest = (int) FoldLearner.MOST_PARAMETERS;
+    int longest = (int) FoldLearner.MAX_PARAMETERS;
     Stream<String> pieces =
         IntStream.range(0, ARRAYS)
             .boxed()

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
 
   /** 8 MB. */
-  private static final int MOST_NUMBERS = 2_000_000;
+  private static final int MAX_NUMBERS = 2_000_000;
 
   /** An owner that is far from Redis would lose more by asking than it gains. */
   private static final long BETWEEN_READS = Duration.ofMillis(100).toNanos();
@@ -78,7 +78,7 @@ public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
   /** Asks those helpers whose link carries the network and the answers in time. */
   void ask(Pace owner, List<Pace> helpers, FloatArray parameters, int epochs) {
     parameterCount = parameters.length();
-    int items = Math.min(wanted.items().applyAsInt(epochs), MOST_NUMBERS / outputs);
+    int items = Math.min(wanted.items().applyAsInt(epochs), MAX_NUMBERS / outputs);
     List<Pace> asked = helpers.stream().filter(helper -> pays(owner, helper, items)).toList();
     if (asked.isEmpty()) {
       return;

@@ -20,14 +20,14 @@ final class HelperAvailability {
   private static final int MAX_DOUBLINGS = 5;
 
   /** A helper that was late so often in a row does not count as one. */
-  private static final int MOST_LATE = 3;
+  private static final int MAX_LATE_ROUNDS = 3;
 
   private final int wanted;
   private final Map<String, Helper> helpers = new HashMap<>();
 
   private record Helper(boolean ready, long seen, int late, long pausedUntil) {
     boolean isPresent(long now) {
-      return now - seen < SILENCE.toNanos() && late < MOST_LATE;
+      return now - seen < SILENCE.toNanos() && late < MAX_LATE_ROUNDS;
     }
 
     boolean canLearn(long now) {

@@ -18,7 +18,7 @@ public final class JobBoard {
   public static final Duration CLAIM_TIME = Duration.ofSeconds(5);
 
   /** More than there are workers, and few enough to be read before each job. */
-  static final int MOST_POSTED = 256;
+  static final int MAX_POSTED_JOBS = 256;
 
   /** Short, because a run that the helper gets has to wait for it. */
   private static final Duration HELPER_WAIT = Duration.ofMillis(100);

@@ -141,7 +141,7 @@ public final class JobOwner {
   }
 
   private List<String> next() {
-    return open.stream().limit(JobBoard.MOST_POSTED).toList();
+    return open.stream().limit(JobBoard.MAX_POSTED_JOBS).toList();
   }
 
   /** Notes what others have done, and does the first free jobs. Returns whether there was one. */

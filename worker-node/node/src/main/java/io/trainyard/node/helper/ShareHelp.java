@@ -138,7 +138,7 @@ final class ShareHelp {
     int parameters = learned.parameters().length();
     int moments = learned.updater().length();
     AveragedNumbers result = new AveragedNumbers(learned);
-    if ((long) result.length() * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
+    if ((long) result.length() * job.round().shares() + moments > StoredArray.MAX_FLOATS) {
       // Redis has no room for both. A helper that has not read the start by now is late anyway.
       StoredArray.delete(
           exchange,

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record StoredArray(String prefix, int length) {
   /** What a run may have in Redis at a time: 400 MB of the 512 MB that it has by default. */
-  static final long MOST_FLOATS = 100_000_000;
+  static final long MAX_FLOATS = 100_000_000;
 
   /**
    * 260 kB. Such pieces stay in the processor's cache, and Netty and Redis reuse their buffers for
@@ -31,7 +31,7 @@ record StoredArray(String prefix, int length) {
   private static final int LARGE_PIECE = 1_000_000;
 
   /** Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
-  private static final int MOST_SMALL_PIECES = 32;
+  private static final int MAX_SMALL_PIECES = 32;
 
   private static final int FLOATS_IN_FLIGHT = 4 * LARGE_PIECE;
 
@@ -41,7 +41,7 @@ record StoredArray(String prefix, int length) {
 
   /** The keys that an array of any length up to this one's can have. */
   Stream<String> possibleKeys() {
-    return IntStream.range(0, Math.max(pieces(), MOST_SMALL_PIECES)).mapToObj(this::key);
+    return IntStream.range(0, Math.max(pieces(), MAX_SMALL_PIECES)).mapToObj(this::key);
   }
 
   /** Copies floats from a position on to the start of an array. */
@@ -90,7 +90,7 @@ record StoredArray(String prefix, int length) {
   }
 
   private int pieceLength() {
-    return length <= MOST_SMALL_PIECES * SMALL_PIECE ? SMALL_PIECE : LARGE_PIECE;
+    return length <= MAX_SMALL_PIECES * SMALL_PIECE ? SMALL_PIECE : LARGE_PIECE;
   }
 
   private int pieces() {

@@ -14,17 +14,17 @@ public record WorkerLimit(int most, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
   /** A round ends with its epoch, so an epoch needs the iterations of one. */
-  private static final int FEWEST_ITERATIONS = 20;
+  private static final int MIN_ITERATIONS = 20;
 
   /**
    * Parameters times learned items: a table with less work takes only seconds. Its loss is then
    * still falling, and falls more slowly with several workers, whose networks drift apart within a
    * round.
    */
-  private static final double LEAST_WORK_OF_TABLE = 1e11;
+  private static final double MIN_WORK_OF_TABLE = 1e11;
 
   /** The owner keeps the parameters as each helper knows them: 256 MB for all. */
-  private static final long MOST_REPLICATED = 64_000_000;
+  private static final long MAX_REPLICATED_PARAMETERS = 64_000_000;
 
   /**
    * Returns the limit for a training.
@@ -33,14 +33,14 @@ public record WorkerLimit(int most, boolean fixed) {
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.
-    long room = 1 + StoredArray.MOST_FLOATS / AveragedNumbers.most(job.layout().parameters());
+    long room = 1 + StoredArray.MAX_FLOATS / AveragedNumbers.most(job.layout().parameters());
     int batchSize = job.hyperparameters().batchSize();
     if (wanted != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
       long largest = Math.min(batchSize, job.training().items());
       return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
     }
-    long replicas = MOST_REPLICATED / job.layout().parameters();
+    long replicas = MAX_REPLICATED_PARAMETERS / job.layout().parameters();
     return isShort(job)
         ? ONE
         : new WorkerLimit(
@@ -55,9 +55,9 @@ public record WorkerLimit(int most, boolean fixed) {
         (double) job.layout().parameters()
             * job.training().items()
             * job.hyperparameters().epochs();
-    return job.iterationsPerEpoch() < FEWEST_ITERATIONS
+    return job.iterationsPerEpoch() < MIN_ITERATIONS
         || (job.layout().itemShape().rank() == 1
             && !job.hyperparameters().fineTunes()
-            && work < LEAST_WORK_OF_TABLE);
+            && work < MIN_WORK_OF_TABLE);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class PendingTelemetry {
   /** About two seconds of a run. */
-  private static final int MOST_POLLS = 10;
+  private static final int MAX_POLLS = 10;
 
   private final List<LogRecord> records = new ArrayList<>();
   private int polls;
@@ -19,7 +19,7 @@ final class PendingTelemetry {
   /** Adds the records of a poll, and returns whether it is time to write all. */
   boolean add(List<LogRecord> polled) {
     records.addAll(polled);
-    return ++polls >= MOST_POLLS
+    return ++polls >= MAX_POLLS
         || polled.isEmpty()
         || records.size() >= HistorySink.MAX_BATCH / 2
         || polled.stream().anyMatch(record -> record.partition().topic() == Topics.LOGS);

@@ -147,15 +147,15 @@ public final class RequestJsonReader {
   private static String allowed(String field) {
     return switch (field) {
       case "priority" -> "a whole number from -100 to 100";
-      case "workers" -> "a whole number from 1 to " + TaskRequest.MOST_WORKERS;
+      case "workers" -> "a whole number from 1 to " + TaskRequest.MAX_WORKERS;
       case "threshold" -> "a number above 0 and below 1";
       case "pid" -> "a whole number of at most 64 bits";
       case "archived", "leaveOutFaults", "forGood" -> "true or false";
       case "tags" -> "a list of texts";
       case "options", "space" -> "an object with texts";
       case "run", "additional" -> "an object with settings";
-      case "runs" -> "a whole number from 1 to " + SearchRequest.MOST_RUNS;
-      case "minutes" -> "a whole number from 1 to " + SearchRequest.MOST_MINUTES;
+      case "runs" -> "a whole number from 1 to " + SearchRequest.MAX_RUNS;
+      case "minutes" -> "a whole number from 1 to " + SearchRequest.MAX_MINUTES;
       case "method" -> "ASHA, RANDOM or GRID";
       default ->
           HyperparameterCatalog.find(field).map(known -> known.type().allowed()).orElse("a text");

@@ -17,7 +17,7 @@ import org.slf4j.event.Level;
 
 /** The latest events of the cluster, which also go to the master's log. Thread-safe. */
 final class EventLog {
-  static final int MOST = 200;
+  static final int MAX_EVENTS = 200;
   private static final Logger LOG = LoggerFactory.getLogger("events");
 
   private final EventText text;
@@ -39,7 +39,7 @@ final class EventLog {
           Comparator.comparing(ClusterEvent::isAlert)
               .thenComparing(ClusterEvent::since)
               .reversed());
-      events.subList(Math.min(MOST, events.size()), events.size()).clear();
+      events.subList(Math.min(MAX_EVENTS, events.size()), events.size()).clear();
       if (events.contains(event)) {
         LOG.atLevel(event.isAlert() ? Level.WARN : Level.INFO).log("{}", sentence);
       }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns observations into events. The limits are those of alerts.yml. Not thread-safe. */
 final class EventRules {
-  static final long LEAST_FREE_DISK = 5_000_000_000L;
+  static final long MIN_FREE_DISK = 5_000_000_000L;
   static final Duration DISK_LOW_FOR = Duration.ofMinutes(1);
   static final double FULLEST_HEAP = 0.95;
   static final Duration HEAP_FULL_FOR = Duration.ofMinutes(5);
@@ -126,7 +126,7 @@ final class EventRules {
 
   private static List<Limit> exceeded(String computer, String node, Computer.@Nullable Load load) {
     List<Limit> limits = new ArrayList<>();
-    if (load != null && load.freeDiskBytes() < LEAST_FREE_DISK) {
+    if (load != null && load.freeDiskBytes() < MIN_FREE_DISK) {
       limits.add(new Limit(Code.DISK_LOW, computer));
     }
     if (load != null && load.nodeHeap() > FULLEST_HEAP) {

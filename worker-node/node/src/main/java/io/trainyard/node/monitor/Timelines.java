@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 
 /** Keeps how the workers of the latest runs have spent their time, from heartbeats. Thread-safe. */
 final class Timelines {
-  static final int MOST_RUNS = 100;
-  static final int MOST_SLICES = 300;
+  static final int MAX_RUNS = 100;
+  static final int MAX_SLICES = 300;
 
   /** A heartbeat can be this late without any time missing. */
   private static final Duration JITTER = Duration.ofMillis(1500);
@@ -36,7 +36,7 @@ final class Timelines {
     }
     Map<String, Lane> lanes = Objects.requireNonNullElseGet(runs.remove(run), LinkedHashMap::new);
     runs.put(run, lanes);
-    if (runs.size() > MOST_RUNS) {
+    if (runs.size() > MAX_RUNS) {
       runs.remove(runs.keySet().iterator().next());
     }
     append(
@@ -56,7 +56,7 @@ final class Timelines {
     if (from.isBefore(to)) {
       slices.add(new Slice(from, to, work.computing(), work.exchanging()));
     }
-    if (slices.size() > MOST_SLICES) {
+    if (slices.size() > MAX_SLICES) {
       joinShortest(slices);
     }
   }

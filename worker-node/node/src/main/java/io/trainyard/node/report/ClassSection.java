@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boolean ofVerdict) {
   /** More columns do not fit on a page. */
-  private static final int MOST_IN_MATRIX = 20;
+  private static final int MAX_CLASSES_IN_MATRIX = 20;
 
-  private static final int MOST_LETTERS_ACROSS = 50;
+  private static final int MAX_LETTERS_ACROSS = 50;
 
   record Figures(
       String name,
@@ -67,14 +67,14 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
   @Nullable Matrix matrix() {
     int size = all.size();
     Estimate counted = Estimate.ofConfusion(confusion);
-    if (counted == null || size > MOST_IN_MATRIX || confusion.size() != size) {
+    if (counted == null || size > MAX_CLASSES_IN_MATRIX || confusion.size() != size) {
       return null;
     }
     int longest = all.stream().mapToInt(figures -> figures.name().length()).max().orElseThrow();
     return new Matrix(
         Words.amount((double) counted.items()),
         size,
-        longest * size > MOST_LETTERS_ACROSS,
+        longest * size > MAX_LETTERS_ACROSS,
         IntStream.range(0, size).mapToObj(this::row).toList());
   }
 

@@ -7,18 +7,18 @@ import java.util.Locale;
 
 /** The permutation importance of a table's columns, the most important one first. */
 record ColumnSection(List<ColumnImportance> all, boolean ofNumber) {
-  private static final int MOST_COLUMNS = 15;
+  private static final int MAX_COLUMNS = 15;
 
   int total() {
     return all.size();
   }
 
   boolean hasMore() {
-    return all.size() > MOST_COLUMNS;
+    return all.size() > MAX_COLUMNS;
   }
 
   List<Bar> bars() {
-    List<ColumnImportance> shown = all.stream().limit(MOST_COLUMNS).toList();
+    List<ColumnImportance> shown = all.stream().limit(MAX_COLUMNS).toList();
     double end =
         shown.stream().mapToDouble(column -> column.loss() + column.noise()).max().orElseThrow();
     return shown.stream().map(column -> bar(column, end)).toList();

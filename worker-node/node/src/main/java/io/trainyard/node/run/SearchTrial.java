@@ -14,7 +14,7 @@ import org.pcollections.TreePVector;
  */
 public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
   /** With more epochs, a trial reports only some of them, to keep the journal short. */
-  private static final int MOST_REPORTS = 100;
+  private static final int MAX_REPORTS = 100;
 
   /**
    * The validation after an epoch.
@@ -29,7 +29,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
 
   /** Whether its worker should report the epoch. */
   public boolean needsReport(int epoch) {
-    int interval = (epochs + MOST_REPORTS - 1) / MOST_REPORTS;
+    int interval = (epochs + MAX_REPORTS - 1) / MAX_REPORTS;
     return advances(epoch) && epoch % interval == 0;
   }
 

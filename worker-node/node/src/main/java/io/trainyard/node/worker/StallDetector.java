@@ -19,9 +19,9 @@ final class StallDetector {
   private static final int TICKS_PER_NOTICE = 30;
 
   /** Half a percent of a core for 60 ticks: more than a thread needs to poll while it waits. */
-  private static final long LEAST_WORK_NANOS = Duration.ofMillis(300).toNanos();
+  private static final long MIN_WORK_NANOS = Duration.ofMillis(300).toNanos();
 
-  private static final int MOST_WORK_TICKS = 15 * 60;
+  private static final int MAX_WORK_TICKS = 15 * 60;
   private static final long TICK_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Deque<Double> recentTicksPerStep = new ArrayDeque<>();
@@ -60,7 +60,7 @@ final class StallDetector {
     count(work);
     double limit = limit();
     if (ticksWithoutWork >= limit
-        || workSinceStep >= Math.max(MOST_WORK_TICKS, limit) * TICK_NANOS) {
+        || workSinceStep >= Math.max(MAX_WORK_TICKS, limit) * TICK_NANOS) {
       return Finding.HANGS;
     }
     return ticksWithoutStep % TICKS_PER_NOTICE == 0 && ticksWithoutWork < TICKS_PER_NOTICE / 2
@@ -82,7 +82,7 @@ final class StallDetector {
     ticksWithoutStep++;
     ticksWithoutWork++;
     workSinceStep += Math.max(0, Math.min(work, TICK_NANOS));
-    if (workSinceStep - workAtLastSign >= LEAST_WORK_NANOS) {
+    if (workSinceStep - workAtLastSign >= MIN_WORK_NANOS) {
       workAtLastSign = workSinceStep;
       ticksWithoutWork = 0;
     }

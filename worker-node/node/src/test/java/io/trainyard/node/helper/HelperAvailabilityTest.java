@@ -6,9 +6,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class HelperAvailabilityTest {
-  private static final int MOST = 8;
+  private static final int MAX_WORKERS = 8;
 
-  private final HelperAvailability roster = new HelperAvailability(MOST - 1);
+  private final HelperAvailability roster = new HelperAvailability(MAX_WORKERS - 1);
 
   private static long at(double seconds) {
     return (long) (seconds * 1e9);

@@ -99,7 +99,10 @@ class EventRulesTest {
         .mapToObj(START::plusSeconds)
         .forEach(then -> log.put(ClusterEvent.Code.COMPUTER_LEFT, "laptop", then, then));
 
-    assertThat(log.list().events()).hasSize(EventLog.MOST).first().matches(ClusterEvent::isAlert);
+    assertThat(log.list().events())
+        .hasSize(EventLog.MAX_EVENTS)
+        .first()
+        .matches(ClusterEvent::isAlert);
   }
 
   @Test
@@ -110,8 +113,7 @@ class EventRulesTest {
         .containsPattern(
             "disk_free_bytes\\) < %de9\\s+for: %dm"
                 .formatted(
-                    EventRules.LEAST_FREE_DISK / 1_000_000_000,
-                    EventRules.DISK_LOW_FOR.toMinutes()))
+                    EventRules.MIN_FREE_DISK / 1_000_000_000, EventRules.DISK_LOW_FOR.toMinutes()))
         .containsPattern(
             "HeapFull\\s+expr: .*> %s\\s+for: %dm"
                 .formatted(EventRules.FULLEST_HEAP, EventRules.HEAP_FULL_FOR.toMinutes()));

@@ -56,7 +56,7 @@ class TimelinesTest {
     LongStream.rangeClosed(1, 2_000)
         .forEach(tick -> beat("run", 2 * tick, tick % 2 == 0 ? 0.9 : 0.1));
 
-    assertThat(slices("run")).hasSize(Timelines.MOST_SLICES);
+    assertThat(slices("run")).hasSize(Timelines.MAX_SLICES);
     assertThat(
             slices("run").stream()
                 .mapToDouble(
@@ -68,7 +68,7 @@ class TimelinesTest {
 
   @Test
   void forgetsTheRunThatWasActiveLongestAgo() {
-    for (int run = 0; run < Timelines.MOST_RUNS; run++) {
+    for (int run = 0; run < Timelines.MAX_RUNS; run++) {
       beat("active", run, 1);
       beat("run " + run, run, 1);
     }

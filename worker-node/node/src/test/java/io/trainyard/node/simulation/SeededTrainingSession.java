@@ -33,7 +33,7 @@ final class SeededTrainingSession implements TrainingSession {
   private static final StreamPosition START = new StreamPosition(0, 0);
   private static final Duration STORE_RETRY = Duration.ofMillis(500);
   private static final int SAVE_EVERY = 4;
-  private static final int MOST_WORKERS = 4;
+  private static final int MAX_WORKERS = 4;
 
   private final AttemptSpec attemptSpec;
   private final TrainingSessionListener listener;
@@ -86,7 +86,7 @@ final class SeededTrainingSession implements TrainingSession {
     this.learning = learning;
     Integer wanted = attemptSpec.spec().workers();
     // Shares that follow the speed are not repeatable, so the invariants could not check them.
-    this.shares = wanted == null ? MOST_WORKERS : wanted;
+    this.shares = wanted == null ? MAX_WORKERS : wanted;
     this.weights =
         VirtualWeights.fresh(
             attemptSpec.runId(), attemptSpec.spec().hyperparameters().learningRate());

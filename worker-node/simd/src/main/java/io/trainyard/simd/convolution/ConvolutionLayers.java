@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * convolution are its biases, then its weights by filter, channel, row, column.
  */
 public final class ConvolutionLayers implements Layer {
-  private static final int MOST_SHARES = 16;
+  private static final int MAX_SHARES = 16;
 
   /** A share is worth the copy of its gradient if it uses each parameter about so often. */
   private static final int USES_OF_PARAMETER = 200;
@@ -169,7 +169,7 @@ public final class ConvolutionLayers implements Layer {
 
   private int shares(int count) {
     long fitting = NUMBERS_OF_SHARES / heapNumbers(1);
-    long wanted = Math.min(MOST_SHARES, count / fewestItems());
+    long wanted = Math.min(MAX_SHARES, count / fewestItems());
     return (int) Math.max(1, Math.min(fitting, wanted));
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record ForecastSketch(ForecastChart chart, int first, int end, List<Part> parts) {
   private static final int HORIZONS_OF_HISTORY = 4;
-  private static final int FEWEST_OF_HISTORY = 30;
+  private static final int MIN_OF_HISTORY = 30;
 
   /** An imported run can have any numbers, whose differences could overflow. */
   private static final double LARGEST = 1e100;
@@ -31,7 +31,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   /** With so little history that single steps can be told apart. */
   public static ForecastSketch ofForecast(ForecastChart chart) {
     Part forecast = chart.forecast();
-    int history = Math.max(FEWEST_OF_HISTORY, HORIZONS_OF_HISTORY * forecast.steps().size());
+    int history = Math.max(MIN_OF_HISTORY, HORIZONS_OF_HISTORY * forecast.steps().size());
     return new ForecastSketch(
         chart, Math.max(0, forecast.from() - history), chart.times().size(), List.of(forecast));
   }
@@ -39,7 +39,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   public static ForecastSketch ofBacktests(ForecastChart chart) {
     int end = chart.values().size();
     int tested = chart.backtests().stream().mapToInt(Part::from).min().orElse(end);
-    int history = Math.max(FEWEST_OF_HISTORY / 2, (end - tested) / 4);
+    int history = Math.max(MIN_OF_HISTORY / 2, (end - tested) / 4);
     return new ForecastSketch(chart, Math.max(0, tested - history), end, chart.backtests());
   }
 

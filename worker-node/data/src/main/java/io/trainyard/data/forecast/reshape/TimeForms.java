@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Times that are no dates in one column: named periods, and parts of a time side by side. */
 final class TimeForms {
   /** Agencies put some lines about the series above its values. */
-  private static final double MOST = 0.8;
+  private static final double MAJORITY = 0.8;
 
   private static final Pattern WEEK_NAME = Pattern.compile("(?i).*(week|woche|\\bkw|\\bwk).*");
   private static final Pattern HOUR_NAME =
@@ -59,7 +59,7 @@ final class TimeForms {
   private static Optional<TableReshape> periods(FormSearch table, TableColumn column) {
     Function<String, Optional<NamedPeriod>> parser =
         hasBareWeeks(table, column) ? NamedPeriod::bareWeek : NamedPeriod::of;
-    if (!table.most(column, MOST, cell -> parser.apply(cell).isPresent())) {
+    if (!table.most(column, MAJORITY, cell -> parser.apply(cell).isPresent())) {
       return Optional.empty();
     }
     TreeMap<NamedPeriod.Length, String> examples = new TreeMap<>();
@@ -109,7 +109,9 @@ final class TimeForms {
             ? table.model().step().unit() == TimeStep.Unit.DAY
             : WEEK_NAME.matcher(column.name()).matches()
                 || !table.most(
-                    column, MOST, cell -> cell.matches("(\\d{4}\\D?)?(0?\\d|1[0-2])(\\D\\d{4})?")));
+                    column,
+                    MAJORITY,
+                    cell -> cell.matches("(\\d{4}\\D?)?(0?\\d|1[0-2])(\\D\\d{4})?")));
   }
 
   /** Such as 2024-25. */
@@ -216,8 +218,8 @@ final class TimeForms {
     long usual = LongStream.of(counts).filter(count -> count == counts[counts.length / 2]).count();
     long days = head.rows().stream().map(day).distinct().count();
     return head.distinct(hour) > 1
-        && usual >= MOST * (days - 1) * head.distinct(hour)
-        && usual >= MOST * counts.length;
+        && usual >= MAJORITY * (days - 1) * head.distinct(hour)
+        && usual >= MAJORITY * counts.length;
   }
 
   /** The time takes the place of its first part. */

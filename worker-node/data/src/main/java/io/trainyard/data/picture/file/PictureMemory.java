@@ -19,7 +19,7 @@ public final class PictureMemory {
   private static final MemoryBudget CONVERTING = new MemoryBudget(50_000_000);
 
   /** A converter is a process, which takes memory however small the picture is. */
-  private static final long LEAST_CONVERTED_PIXELS = 6_000_000;
+  private static final long MIN_CONVERTED_PIXELS = 6_000_000;
 
   /** Four channels of 16 bits. */
   private static final int DEEPEST_PIXEL_BYTES = 8;
@@ -65,7 +65,7 @@ public final class PictureMemory {
       pixels = Math.max(2L * file.length, HeifFile.read(file).map(HeifFile::pixels).orElse(0L));
     }
     try (MemoryBudget.Share share = CONVERTING.share()) {
-      share.take(Math.max(LEAST_CONVERTED_PIXELS, pixels));
+      share.take(Math.max(MIN_CONVERTED_PIXELS, pixels));
       // It is read again, so that those that wait take no memory.
       return use.apply(convert.apply(source.read()));
     }

@@ -16,13 +16,13 @@ import org.apache.commons.lang3.StringUtils;
 /** Takes lists and codes apart. ONNX exports do the same with patterns. */
 public final class CellParts {
   /** A longer number is no quantity, and a float could not hold it. */
-  public static final int MOST_DIGITS = 7;
+  public static final int MAX_DIGITS = 7;
 
   /** The runs of letters, and those of digits, that are read from a code. */
-  public static final int MOST_RUNS = 3;
+  public static final int MAX_RUNS = 3;
 
   /** The most digits by which codes are grouped. */
-  public static final int MOST_LEADING = 4;
+  public static final int MAX_LEADING_DIGITS = 4;
 
   /** Around the items of lists as Python, JSON and PostgreSQL write them. */
   private static final String WRAPPING = " \t\r\n\"'[]{}";
@@ -62,7 +62,7 @@ public final class CellParts {
 
   private static List<String> runs(String cell, IntPredicate belongs) {
     List<String> runs = new ArrayList<>();
-    for (int from = 0, to = 0; from < cell.length() && runs.size() < MOST_RUNS; from = ++to) {
+    for (int from = 0, to = 0; from < cell.length() && runs.size() < MAX_RUNS; from = ++to) {
       while (to < cell.length() && belongs.test(cell.codePointAt(to))) {
         to += Character.charCount(cell.codePointAt(to));
       }
@@ -75,7 +75,7 @@ public final class CellParts {
 
   /** Returns NaN if there is no such run of digits, or if it is too long. */
   public static double number(List<String> numbers, int position) {
-    boolean usable = position < numbers.size() && numbers.get(position).length() <= MOST_DIGITS;
+    boolean usable = position < numbers.size() && numbers.get(position).length() <= MAX_DIGITS;
     return usable ? Integer.parseInt(numbers.get(position)) : Double.NaN;
   }
 
@@ -94,7 +94,7 @@ public final class CellParts {
     List<CellPart> flags = new ArrayList<>();
     letters(cell).forEach(run -> flags.add(CellPart.flag(Kind.LETTERS, flags.size(), run)));
     String first = numbers(cell).stream().findFirst().orElse("");
-    for (int kept = 1; kept <= MOST_LEADING && kept < first.length(); kept++) {
+    for (int kept = 1; kept <= MAX_LEADING_DIGITS && kept < first.length(); kept++) {
       String leading = first.substring(0, kept) + "x".repeat(first.length() - kept);
       flags.add(CellPart.flag(Kind.LEADING, 0, leading));
     }

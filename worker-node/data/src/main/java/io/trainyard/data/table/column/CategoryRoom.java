@@ -3,9 +3,9 @@ package io.trainyard.data.table.column;
 /** Limits what columns that become categories may add to a dataset. Not thread-safe. */
 final class CategoryRoom {
   /** To all rows together (200 MB), and to one. */
-  private static final long MOST_NUMBERS = 50_000_000;
+  private static final long MAX_NUMBERS = 50_000_000;
 
-  private static final int MOST_INPUTS = 2000;
+  private static final int MAX_INPUTS = 2000;
 
   /** What a category takes before it shares the room for frequent words. */
   private static final int USUAL_INPUTS = 100;
@@ -15,7 +15,7 @@ final class CategoryRoom {
   /** Returns false, and takes nothing, if a column with so many values does not fit. */
   boolean take(long values, long rows) {
     long with = inputs + Math.min(USUAL_INPUTS, values);
-    boolean fits = with <= MOST_INPUTS && with * rows <= MOST_NUMBERS;
+    boolean fits = with <= MAX_INPUTS && with * rows <= MAX_NUMBERS;
     inputs = fits ? with : inputs;
     return fits;
   }

@@ -50,7 +50,7 @@ public record CellShape(Form form, long inputs) {
   private static CellShape asList(WordCounts cells) {
     Map<String, Long> counts = new HashMap<>();
     long several = 0;
-    for (int i = 0; i < cells.size() && counts.size() < WordSurvey.MOST_OF_COLUMN; i++) {
+    for (int i = 0; i < cells.size() && counts.size() < WordSurvey.MAX_TEXTS_PER_COLUMN; i++) {
       long rows = cells.count(i);
       Set<String> items = CellParts.items(cells.word(i));
       items.forEach(item -> counts.merge(item, rows, Long::sum));
@@ -71,14 +71,14 @@ public record CellShape(Form form, long inputs) {
 
   private static CellShape asCode(WordCounts cells) {
     List<Set<String>> runs = new ArrayList<>();
-    IntStream.range(0, 2 * CellParts.MOST_RUNS).forEach(run -> runs.add(new HashSet<>()));
+    IntStream.range(0, 2 * CellParts.MAX_RUNS).forEach(run -> runs.add(new HashSet<>()));
     long coded = 0;
     long numbered = 0;
     for (int i = 0; i < cells.size(); i++) {
       if (CODE.matcher(cells.word(i)).matches()) {
         List<String> numbers = CellParts.numbers(cells.word(i));
         addRuns(CellParts.letters(cells.word(i)), runs);
-        addRuns(numbers, runs.subList(CellParts.MOST_RUNS, runs.size()));
+        addRuns(numbers, runs.subList(CellParts.MAX_RUNS, runs.size()));
         coded += cells.count(i);
         numbered += numbers.isEmpty() ? 0 : cells.count(i);
       }
@@ -88,8 +88,8 @@ public record CellShape(Form form, long inputs) {
             && Shares.isNearlyAll(coded, cells.total())
             && Shares.reaches(numbered, cells.total(), 80)
             && !areIds(runs, cells);
-    long letters = runs.stream().limit(CellParts.MOST_RUNS).mapToLong(Set::size).sum();
-    return code ? new CellShape(Form.CODE, letters + CellParts.MOST_RUNS) : PLAIN;
+    long letters = runs.stream().limit(CellParts.MAX_RUNS).mapToLong(Set::size).sum();
+    return code ? new CellShape(Form.CODE, letters + CellParts.MAX_RUNS) : PLAIN;
   }
 
   private static void addRuns(List<String> found, List<Set<String>> runs) {

@@ -14,7 +14,7 @@ final class NumberProfile {
           99.0, 999.0, 9999.0, 99999.0, 999999.0, -99.0, -999.0, -9999.0, -99999.0, -999999.0,
           -999.25);
 
-  private static final double LEAST_GAP_NUMBER = 99;
+  private static final double MIN_GAP_NUMBER = 99;
 
   /** How far, in ranges of the other numbers, a gap number lies away from them. */
   private static final int FAR = 3;
@@ -53,7 +53,7 @@ final class NumberProfile {
     last = value;
     count += cells;
     whole &= value == Math.rint(value);
-    if (Math.abs(value) >= LEAST_GAP_NUMBER && GAP_NUMBERS.contains(value)) {
+    if (Math.abs(value) >= MIN_GAP_NUMBER && GAP_NUMBERS.contains(value)) {
       gapNumbers.merge(value, cells, Long::sum);
     } else {
       lowest = Math.min(lowest, value);

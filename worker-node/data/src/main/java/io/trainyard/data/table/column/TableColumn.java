@@ -27,7 +27,7 @@ public record TableColumn(
     ColumnProfile profile,
     boolean text) {
   /** Fewer gaps teach a network nothing. */
-  public static final int FEWEST_GAPS = 5;
+  public static final int MIN_GAPS = 5;
 
   public TableColumn {
     gapNumbers = List.copyOf(gapNumbers);

@@ -58,7 +58,7 @@ final class UninformativeColumns {
 
   /** One value and gaps, like a box that is ticked or not. */
   private static boolean isMark(ColumnProfile profile) {
-    return Math.min(profile.gaps(), profile.values()) >= 2 * TableColumn.FEWEST_GAPS;
+    return Math.min(profile.gaps(), profile.values()) >= 2 * TableColumn.MIN_GAPS;
   }
 
   private static @Nullable String reasonForNumbers(

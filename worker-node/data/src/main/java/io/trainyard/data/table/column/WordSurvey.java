@@ -29,13 +29,13 @@ public record WordSurvey(
   public static final int FREQUENT = 3;
 
   /** The different texts that are counted in a column, and in all columns together. */
-  static final int MOST_OF_COLUMN = 200_000;
+  static final int MAX_TEXTS_PER_COLUMN = 200_000;
 
-  private static final int MOST_TEXTS = 600_000;
-  private static final int MOST_CHARACTERS = 20_000_000;
+  private static final int MAX_TEXTS = 600_000;
+  private static final int MAX_CHARACTERS = 20_000_000;
 
   /** More than a category has inputs for. */
-  private static final int MOST_KEPT = 10_000;
+  private static final int MAX_KEPT_TEXTS = 10_000;
 
   /**
    * Sums up counted texts.
@@ -72,7 +72,7 @@ public record WordSurvey(
             .filter(i -> texts.word(i).length() <= ColumnProfile.MAX_TEXT_LENGTH)
             .boxed()
             .sorted(Comparator.comparingLong(i -> -texts.count(i)))
-            .limit(MOST_KEPT)
+            .limit(MAX_KEPT_TEXTS)
             .mapToInt(Integer::intValue)
             .toArray());
   }
@@ -87,7 +87,7 @@ public record WordSurvey(
   }
 
   private static void count(List<TableColumn> columns, DataRows rows) throws IOException {
-    int most = Math.min(MOST_OF_COLUMN, MOST_TEXTS / columns.size());
+    int most = Math.min(MAX_TEXTS_PER_COLUMN, MAX_TEXTS / columns.size());
     List<WordCounts> counts = columns.stream().map(column -> new WordCounts(most)).toList();
     long[] uncounted = new long[columns.size()];
     long[] characters = new long[columns.size()];
@@ -95,7 +95,7 @@ public record WordSurvey(
       for (int i = 0; i < uncounted.length; i++) {
         CellText cell = row.cell(columns.get(i).index());
         boolean known = counts.get(i).indexOf(cell) >= 0;
-        boolean room = known || characters[i] + cell.length() <= MOST_CHARACTERS / columns.size();
+        boolean room = known || characters[i] + cell.length() <= MAX_CHARACTERS / columns.size();
         if (!cell.isEmpty() && room && counts.get(i).count(cell)) {
           characters[i] += known ? 0 : cell.length();
         } else if (!cell.isEmpty()) {

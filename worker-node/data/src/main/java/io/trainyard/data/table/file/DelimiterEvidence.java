@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record DelimiterEvidence(List<String> names, HeaderRule header) {
   private static final double HALF = 0.5;
-  private static final double MOST = 0.8;
+  private static final double MAJORITY = 0.8;
   private static final double NEARLY_ALL = 0.95;
   private static final Pattern LINE_END = Pattern.compile("\\r\\n?|\\n");
 
@@ -66,7 +66,7 @@ record DelimiterEvidence(List<String> names, HeaderRule header) {
     double rival = guessed.shareWithin(guessed);
     Optional<Line> first = headerAbove(guessed.start(), other);
     if (first.isEmpty()) {
-      return own >= NEARLY_ALL && rival < MOST;
+      return own >= NEARLY_ALL && rival < MAJORITY;
     }
     boolean mayHaveTitle =
         (!guessed.dialect().blanks() || guessed.hasNumbers())

@@ -11,7 +11,7 @@ final class CombinationFit implements DeterminingColumns.Fit {
   private static final int ROWS_OF_COMBINATION = 8;
 
   /** Rows outside the largest class, likewise. */
-  private static final int FEWEST_OTHERS = 25;
+  private static final int MIN_MINORITY_ROWS = 25;
 
   private final int[][] values;
   private final int[] classes;
@@ -23,7 +23,7 @@ final class CombinationFit implements DeterminingColumns.Fit {
     int others = classes.length - Arrays.stream(Groups.sizes(classes)).max().orElse(0);
     this.candidates =
         IntStream.range(0, values.length)
-            .filter(column -> others >= FEWEST_OTHERS && areFew(values[column]))
+            .filter(column -> others >= MIN_MINORITY_ROWS && areFew(values[column]))
             .boxed()
             .toList();
   }

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
  * needless ones.
  */
 final class DeterminingColumns {
-  private static final int MOST_COLUMNS = 4;
+  private static final int MAX_COLUMNS = 4;
 
   /** Of the label's variance or Gini impurity; what rounding leaves. */
   private static final double NOTHING = 1e-5;
 
   /** With fewer, some of many columns could fit by chance. */
-  private static final int FEWEST_ROWS = 50;
+  private static final int MIN_ROWS = 50;
 
   private DeterminingColumns() {}
 
@@ -33,14 +33,14 @@ final class DeterminingColumns {
 
   /** Their positions among the inputs, in order; none if there are no such columns. */
   static List<Integer> find(RowSample sample, boolean number) {
-    if (sample.rows() < FEWEST_ROWS) {
+    if (sample.rows() < MIN_ROWS) {
       return List.of();
     }
     Fit fit = number ? new LinearFit(sample) : new CombinationFit(sample);
     List<Integer> chosen = new ArrayList<>();
     while (fit.unexplained(chosen) > NOTHING) {
       Optional<Integer> next = mostHelpful(fit, chosen);
-      if (next.isEmpty() || chosen.size() == MOST_COLUMNS) {
+      if (next.isEmpty() || chosen.size() == MAX_COLUMNS) {
         return List.of();
       }
       chosen.add(next.get());

@@ -8,14 +8,14 @@ import java.util.stream.IntStream;
 /** Least squares for a label that is a number, by Gram-Schmidt. */
 record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
   /** A column of which less is new only repeats the earlier ones. */
-  private static final double LEAST_NEW_SHARE = 1e-12;
+  private static final double MIN_NEW_SHARE = 1e-12;
 
-  private static final double LEAST_FILLED = 0.9;
+  private static final double MIN_FILLED = 0.9;
 
   @Override
   public List<Integer> candidates() {
     return IntStream.range(0, sample.inputs().length)
-        .filter(column -> rowsWithAll(List.of(column)).length >= LEAST_FILLED * sample.rows())
+        .filter(column -> rowsWithAll(List.of(column)).length >= MIN_FILLED * sample.rows())
         .boxed()
         .toList();
   }
@@ -26,7 +26,7 @@ record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
     List<double[]> basis = new ArrayList<>();
     for (int column : columns) {
       double[] values = centred(sample.inputs()[column], rows);
-      if (remove(basis, values) > LEAST_NEW_SHARE) {
+      if (remove(basis, values) > MIN_NEW_SHARE) {
         basis.add(values);
       }
     }

@@ -30,7 +30,7 @@ final class UnnamedCodes {
   private static final int MAX_ROWS = 50_000;
 
   /** With fewer, neighbours can differ by chance, and trees take them apart by themselves. */
-  private static final int FEWEST_CODES = 30;
+  private static final int MIN_CODES = 30;
 
   /** As shares of the difference between any two labels. */
   private static final double AGREEING = 0.6;
@@ -45,7 +45,7 @@ final class UnnamedCodes {
     List<TableColumn> candidates =
         table.columns().stream()
             .filter(column -> CodeDetection.mayHaveCodes(column) && !table.isAskedInput(column))
-            .filter(column -> ColumnPreviews.of(column).distinct() >= FEWEST_CODES)
+            .filter(column -> ColumnPreviews.of(column).distinct() >= MIN_CODES)
             .limit(MAX_CANDIDATES)
             .toList();
     List<double[]> rows = candidates.isEmpty() ? List.of() : read(table, candidates);
@@ -103,7 +103,7 @@ final class UnnamedCodes {
     List<Double> before = List.of();
     for (List<Double> own : labels.values()) {
       // A few frequent numbers, such as 0, must not decide for all.
-      for (int i = 1; i < Math.min(Math.min(own.size(), before.size()), FEWEST_CODES); i++) {
+      for (int i = 1; i < Math.min(Math.min(own.size(), before.size()), MIN_CODES); i++) {
         same.accept(difference.applyAsDouble(own.get(i), own.get(i - 1)));
         neighbours.accept(difference.applyAsDouble(own.get(i), before.get(i)));
       }
@@ -115,7 +115,7 @@ final class UnnamedCodes {
             .average()
             .orElse(0);
     double differing = number ? neighbours.getCount() : neighbours.getSum();
-    return differing >= 3 * FEWEST_CODES
+    return differing >= 3 * MIN_CODES
         && same.getAverage() < AGREEING * neighbours.getAverage()
         && neighbours.getAverage() > UNRELATED * any;
   }

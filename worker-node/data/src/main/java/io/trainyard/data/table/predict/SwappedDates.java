@@ -15,7 +15,7 @@ final class SwappedDates {
       Pattern.compile("((1[3-9]|[23]\\d)[./-]\\d\\d?|\\d\\d?[./-](1[3-9]|[23]\\d))[./-]");
 
   /** Of each form. Fewer can be a mix of two sources by chance. */
-  private static final int FEWEST = 3;
+  private static final int MIN_DATES = 3;
 
   private int converted;
   private int left;
@@ -35,7 +35,7 @@ final class SwappedDates {
 
   /** Empty unless the cells show it. */
   Optional<String> note(String column) {
-    return others || Math.min(converted, left) < FEWEST
+    return others || Math.min(converted, left) < MIN_DATES
         ? Optional.empty()
         : Optional.of(ImportNote.DATES_SWAPPED.sentence(column, example, restored(example)));
   }

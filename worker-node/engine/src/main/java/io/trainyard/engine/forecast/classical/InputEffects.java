@@ -19,7 +19,7 @@ final class InputEffects {
   private static final double DOUBT = 3;
 
   private static final int SWEEPS = 20;
-  private static final int FEWEST_CHANGES = 8;
+  private static final int MIN_CHANGES = 8;
 
   @SuppressWarnings("ArrayRecordComponent") // Fits are never compared.
   private record Fit(double[] weights, double variance) {}
@@ -34,7 +34,7 @@ final class InputEffects {
     past.inputs().stream()
         .filter(input -> input.length > n)
         .forEach(input -> terms.addAll(terms(input, n, horizon)));
-    if (terms.isEmpty() || n <= FEWEST_CHANGES) {
+    if (terms.isEmpty() || n <= MIN_CHANGES) {
       return method.apply(values);
     }
     boolean factors = Arrays.stream(values).allMatch(value -> value > 0);
@@ -78,7 +78,7 @@ final class InputEffects {
       double within = Math.max(seen.getMin(), Math.min(seen.getMax(), line[i]));
       line[i] = Double.isNaN(within) ? 0 : (within - seen.getAverage()) / range;
     }
-    if (Arrays.stream(line, 0, known).distinct().count() < FEWEST_CHANGES) {
+    if (Arrays.stream(line, 0, known).distinct().count() < MIN_CHANGES) {
       return List.of(line);
     }
     double[] square = Arrays.stream(line).map(x -> x * x).toArray();
@@ -91,7 +91,7 @@ final class InputEffects {
     double[] rest = changes(target, lags, target);
     long count = Arrays.stream(rest).filter(Double::isFinite).count();
     double[] weights = new double[terms.size()];
-    if (count < FEWEST_CHANGES) {
+    if (count < MIN_CHANGES) {
       return new Fit(weights, Double.POSITIVE_INFINITY);
     }
     List<double[]> moves = terms.stream().map(term -> changes(term, lags, target)).toList();

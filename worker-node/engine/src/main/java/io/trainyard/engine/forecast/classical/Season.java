@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 /** What each step of a season adds to a series, or the factor that it applies. */
 final class Season {
   /** Dividing by a smaller factor would blow up the noise. */
-  private static final double LEAST_FACTOR = 0.05;
+  private static final double MIN_FACTOR = 0.05;
 
   /** Half the widths of the windows over neighbouring steps that {@link #cautious} tries. */
   private static final int[] REACHES = {0, 1, 3, 7, 15, 30};
@@ -97,7 +97,7 @@ final class Season {
   }
 
   private boolean usable() {
-    return !factors || Arrays.stream(effects).allMatch(effect -> 1 + effect >= LEAST_FACTOR);
+    return !factors || Arrays.stream(effects).allMatch(effect -> 1 + effect >= MIN_FACTOR);
   }
 
   /** From the centred mean over one season; NaN at both ends, where there is none. */

@@ -10,10 +10,10 @@ final class SmoothingModel {
   /** So many values give the first level. */
   private static final int START = 10;
 
-  private static final double LEAST_DAMPING = 0.9;
+  private static final double MIN_DAMPING = 0.9;
 
   /** As a share of alpha. A trend that follows the last few values overshoots far ahead. */
-  private static final double MOST_BETA = 0.3;
+  private static final double MAX_BETA = 0.3;
 
   /**
    * @param criterion Akaike's, corrected for few values; lower is better
@@ -81,8 +81,8 @@ final class SmoothingModel {
    */
   private double run(double[] at, double[] next) {
     double alpha = share(at[0]);
-    double beta = trended ? MOST_BETA * alpha * share(at[2]) : 0;
-    double damping = trended ? LEAST_DAMPING + (1 - LEAST_DAMPING) * share(at[3]) : 0;
+    double beta = trended ? MAX_BETA * alpha * share(at[2]) : 0;
+    double damping = trended ? MIN_DAMPING + (1 - MIN_DAMPING) * share(at[3]) : 0;
     double gamma = firstEffects.length > 1 ? (1 - alpha) * share(at[at.length - 1]) : 0;
     double level = firstLevel + at[1] * levelStep;
     double trend = firstTrend;

@@ -45,7 +45,7 @@ record PartNumbers(OnnxGraph graph, String cells) {
 
   private String number(CellPart part) {
     List<String> terms = new ArrayList<>();
-    for (int place = 0, unit = 1; place < CellParts.MOST_DIGITS; place++, unit *= 10) {
+    for (int place = 0, unit = 1; place < CellParts.MAX_DIGITS; place++, unit *= 10) {
       for (int bit = 0; bit < BITS.size(); bit++) {
         String set = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + place + "}");
         terms.add(graph.apply("Mul", set, graph.number((float) (unit << bit))));
@@ -54,7 +54,7 @@ record PartNumbers(OnnxGraph graph, String cells) {
     String value = graph.cast(graph.add("Sum", terms), TensorType.DOUBLE);
     String centred = graph.apply("Sub", value, graph.doubles(part.mean()));
     String scaled = graph.apply("Div", centred, graph.doubles(part.deviation()));
-    String usable = digitsMatch(part, "0*\\d{1," + CellParts.MOST_DIGITS + "}");
+    String usable = digitsMatch(part, "0*\\d{1," + CellParts.MAX_DIGITS + "}");
     return graph.apply("Mul", graph.cast(scaled, TensorType.FLOAT), usable);
   }
 

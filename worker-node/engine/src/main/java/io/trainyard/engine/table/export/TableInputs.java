@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** The ONNX inputs for a row: its columns, and its texts if it has any. */
 record TableInputs(TablePreparation table, Optional<TextInputs> texts) implements OnnxInputs {
-  private static final int MOST_WORDS = 100;
+  private static final int MAX_WORDS = 100;
 
   @Override
   public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
@@ -75,7 +75,7 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
       String intro = items.isEmpty() ? "" : "a list with \\|, ; or , between its items: ";
       return intro
           + (items.isEmpty() ? category.words() : items)
-              .stream().limit(MOST_WORDS).map(Templates::cell).collect(Collectors.joining(", "))
+              .stream().limit(MAX_WORDS).map(Templates::cell).collect(Collectors.joining(", "))
           + ", or another text";
     }
     return switch (((NumberInput) column).syntax()) {

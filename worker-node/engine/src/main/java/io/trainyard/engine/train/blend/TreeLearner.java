@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Grows the trees of a training, for its owner or a helper, on the items of each network. */
 public final class TreeLearner {
   /** For each row, a job holds 5 bytes of each input and 16 of each output. */
-  private static final long MOST_BYTES_OF_ROWS = 128 << 20;
+  private static final long MAX_BYTES_OF_ROWS = 128 << 20;
 
   private static final long OTHER_BYTES = 16 << 20;
 
@@ -61,7 +61,7 @@ public final class TreeLearner {
   /** Jobs may fill a third of the heap, as those of folds do. */
   public int jobsAtOnce() {
     long rows = (5L * grower.inputs() + 16L * grower.target().outputs()) * items.get(0).items();
-    long each = OTHER_BYTES + Math.min(MOST_BYTES_OF_ROWS, rows);
+    long each = OTHER_BYTES + Math.min(MAX_BYTES_OF_ROWS, rows);
     long fitting = Math.max(1, Runtime.getRuntime().maxMemory() / 3 / each);
     return (int) Math.min(fitting, ComputeThreads.shared().allowed());
   }

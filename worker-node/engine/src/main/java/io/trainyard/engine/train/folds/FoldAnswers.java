@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FoldAnswers {
   /** Fewer items would choose an epoch by chance, so the last one is taken. */
-  private static final int FEWEST_CHOOSING = 5;
+  private static final int MIN_ITEMS_TO_CHOOSE_EPOCH = 5;
 
   private final Fold fold;
   private final Target target;
@@ -66,7 +66,7 @@ final class FoldAnswers {
     Optional<BestEpoch> before =
         halves.isEmpty() ? Optional.empty() : Optional.of(halves.get(half));
     BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own), target);
-    if (best.epoch() == epoch || own.size() < FEWEST_CHOOSING) {
+    if (best.epoch() == epoch || own.size() < MIN_ITEMS_TO_CHOOSE_EPOCH) {
       keep(1 - half);
     }
     return best;

@@ -34,7 +34,7 @@ public final class FoldLearner {
    * Of all folds together. The owner holds four numbers for each parameter in its heap, and has up
    * to three such states at a time.
    */
-  public static final long MOST_PARAMETERS = 6_000_000;
+  public static final long MAX_PARAMETERS = 6_000_000;
 
   /** The parameters and moments of a job's network, its result, and its best parameters. */
   private static final int COPIES_OF_PARAMETERS = 8;
@@ -74,7 +74,7 @@ public final class FoldLearner {
 
   /** How many folds of a network a worker has room for; may be 0. */
   public static long mostFolds(NetworkLayout layout) {
-    return MOST_PARAMETERS / layout.parameters();
+    return MAX_PARAMETERS / layout.parameters();
   }
 
   /** Throws INVALID_HYPERPARAMETER if they are more than {@link #mostFolds}. */

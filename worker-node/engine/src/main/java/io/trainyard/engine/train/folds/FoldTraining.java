@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FoldTraining implements RunningTraining {
   /** With more parameters in all folds, the heap has no room for folds that go ahead. */
-  private static final long MOST_PARAMETERS_AHEAD = FoldLearner.MOST_PARAMETERS / 2;
+  private static final long MAX_PARAMETERS_AHEAD = FoldLearner.MAX_PARAMETERS / 2;
 
   private final TrainingJob job;
   private final TrainingListener listener;
@@ -166,7 +166,7 @@ public final class FoldTraining implements RunningTraining {
   private FoldJob.@Nullable Segment likelyAfter(FoldJob.Segment segment) {
     FoldJob.Segment next = segmentFrom(segment.to(), Long.MAX_VALUE);
     boolean predictable = earlyStopping.earliestStop(tally.epochsDone()).isEmpty();
-    boolean fits = learner.folds().size() * job.layout().parameters() <= MOST_PARAMETERS_AHEAD;
+    boolean fits = learner.folds().size() * job.layout().parameters() <= MAX_PARAMETERS_AHEAD;
     boolean ends = segment.to() == segment.epochs() * learner.plan().iterationsPerEpoch();
     return predictable && fits && !ends ? next : null;
   }

@@ -12,14 +12,14 @@ import java.util.List;
  * @param share of all items, from 0 to 1
  */
 public record HeldOutSample(double share, int outputs) {
-  private static final int MOST_ITEMS = 20_000;
-  private static final int MOST_NUMBERS = 2_000_000;
+  private static final int MAX_ITEMS = 20_000;
+  private static final int MAX_NUMBERS = 2_000_000;
 
   /** Its multiples spread evenly, and have no period that the order of the classes could share. */
   private static final double GOLDEN_RATIO = 0.6180339887498949;
 
   public static HeldOutSample of(long items, int outputs) {
-    double most = Math.min(MOST_ITEMS, MOST_NUMBERS / outputs);
+    double most = Math.min(MAX_ITEMS, MAX_NUMBERS / outputs);
     return new HeldOutSample(Math.min(1, most / Math.max(1, items)), outputs);
   }
 

@@ -31,7 +31,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
   private static final double SMALL_SHARE = 0.45;
 
   /** A smaller gain is within the error of the measurements. */
-  private static final double LEAST_GAIN = 1.03;
+  private static final double MIN_GAIN = 1.03;
 
   /**
    * A worker as it was measured.
@@ -63,7 +63,7 @@ public record SharePlanner(int batchSize, double fixedPart, double overhead, Sha
           Math.max(Math.rint(left / wantedLength(workers)), Math.ceil((double) left / longest));
       Plan next = divide(workers, (int) Math.ceil(left / rounds));
       if (Collections.min(next.division().weights()) >= limits.fewestItems()
-          && next.step() * LEAST_GAIN < best.step()) {
+          && next.step() * MIN_GAIN < best.step()) {
         best = next;
       }
     }

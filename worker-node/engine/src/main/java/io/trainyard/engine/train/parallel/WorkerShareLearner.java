@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Learns shares with the engine's network. Not thread-safe. */
 public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
-  private static final int MOST_SAMPLE_ITEMS = 4096;
+  private static final int MAX_SAMPLE_ITEMS = 4096;
 
   /** 16 MB. */
-  private static final int MOST_SAMPLE_NUMBERS = 4 << 20;
+  private static final int MAX_SAMPLE_NUMBERS = 4 << 20;
 
   private final Network network;
   private final SplitData training;
@@ -223,8 +223,8 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
 
   /** The sample depends only on the seed, so all workers start from the same parameters. */
   private static void fitColumns(Network network, SplitData training) throws IOException {
-    int fitting = Math.max(1, MOST_SAMPLE_NUMBERS / network.layout().itemShape().size());
-    int size = (int) Math.min(training.items(), Math.min(MOST_SAMPLE_ITEMS, fitting));
+    int fitting = Math.max(1, MAX_SAMPLE_NUMBERS / network.layout().itemShape().size());
+    int size = (int) Math.min(training.items(), Math.min(MAX_SAMPLE_ITEMS, fitting));
     Batch sample = network.newBatch(size);
     try (ItemStream items = training.shuffled(network.hyperparameters().seed(), 1)) {
       items.next(sample);

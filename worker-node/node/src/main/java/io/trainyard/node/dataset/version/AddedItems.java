@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /** The new items of a version. Their numbers and texts wait in a file. Used by one thread. */
 final class AddedItems implements Closeable {
   static final int MAX_ITEMS = 100_000;
-  private static final double LEAST_CHANGING_SHARE = 0.25;
+  private static final double MIN_CHANGING_SHARE = 0.25;
 
   /**
    * @param group the same for the windows of one recording or sound file
@@ -160,7 +160,7 @@ final class AddedItems implements Closeable {
   static boolean hasSignal(float[] numbers) {
     long changes =
         IntStream.range(1, numbers.length).filter(i -> numbers[i] != numbers[i - 1]).count();
-    return changes > LEAST_CHANGING_SHARE * numbers.length;
+    return changes > MIN_CHANGING_SHARE * numbers.length;
   }
 
   List<Added> all() {

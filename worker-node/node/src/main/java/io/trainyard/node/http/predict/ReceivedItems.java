@@ -25,7 +25,7 @@ sealed interface ReceivedItems {
   /** A table file with one item in each row. */
   record TableFile(UploadedFile file) implements ReceivedItems {
     /** Deflate, which all compressed tables use, packs no more bytes into one. */
-    private static final long MOST_PACKED = 1032;
+    private static final long MAX_COMPRESSION_RATIO = 1032;
 
     /** How much disk space the table may need when it is unpacked or converted to text. */
     long mostUnpackedBytes() throws IOException {
@@ -36,7 +36,9 @@ sealed interface ReceivedItems {
       boolean gzip = start.length > 2 && (start[0] & 0xFF) == 0x1F && (start[1] & 0xFF) == 0x8B;
       boolean zip = start.length > 2 && start[0] == 'P' && start[1] == 'K' && start[2] < ' ';
       long size = Files.size(file.path());
-      return gzip || zip ? Math.min(TableLimits.MAX_UNPACKED_BYTES, MOST_PACKED * size) : size;
+      return gzip || zip
+          ? Math.min(TableLimits.MAX_UNPACKED_BYTES, MAX_COMPRESSION_RATIO * size)
+          : size;
     }
   }
 

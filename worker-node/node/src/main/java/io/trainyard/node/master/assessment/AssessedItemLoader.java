@@ -22,7 +22,7 @@ public final class AssessedItemLoader {
   private static final int SIMILAR_PICTURE_SIDE = 96;
 
   /** An imported model file can name any number. */
-  private static final int MOST_SIMILAR = 3;
+  private static final int MAX_SIMILAR_ITEMS = 3;
 
   /** The items of stored datasets. */
   @FunctionalInterface
@@ -70,7 +70,7 @@ public final class AssessedItemLoader {
 
   /** The first of these pictures, and small. */
   List<Place> similar(List<Place> places) {
-    return filled(places.stream().limit(MOST_SIMILAR).toList(), SIMILAR_PICTURE_SIDE);
+    return filled(places.stream().limit(MAX_SIMILAR_ITEMS).toList(), SIMILAR_PICTURE_SIDE);
   }
 
   private List<Place> filled(List<Place> places, int pictureSide) {
@@ -79,7 +79,7 @@ public final class AssessedItemLoader {
   }
 
   private static Stream<Place> mostSimilar(AssessedItem item) {
-    return item.similar().stream().limit(MOST_SIMILAR);
+    return item.similar().stream().limit(MAX_SIMILAR_ITEMS);
   }
 
   private Map<Place, Place> load(Stream<Place> places, int pictureSide) {

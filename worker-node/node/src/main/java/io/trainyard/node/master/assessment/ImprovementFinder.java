@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record ImprovementFinder(
     StoredFiles answers, Function<String, Optional<VersionChain>> datasets) {
   /** For each version. */
-  private static final int MOST_OTHERS = 5;
+  private static final int MAX_OTHER_RUNS = 5;
 
   Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
     ModelResolver models = new ModelResolver(registry);
@@ -114,7 +114,7 @@ public record ImprovementFinder(
               .newestFirst()
               .filter(run -> version.equals(run.datasetId()) && !run.id().equals(compared.id()))
               .filter(run -> run.answersId().isPresent())
-              .limit(MOST_OTHERS)
+              .limit(MAX_OTHER_RUNS)
               .toList();
       for (Run run : runs) {
         answersOf(run).ifPresent(found -> others.add(translated(found, since)));

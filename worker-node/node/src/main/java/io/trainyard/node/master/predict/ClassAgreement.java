@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Counts how many predictions agree with the classes in a file. Not thread-safe. */
 final class ClassAgreement implements Agreement {
-  private static final int FEWEST_CASES = 10;
+  private static final int MIN_CASES = 10;
   private static final int RARE_ONE_IN = 5;
 
   private final CategoryCells classes;
@@ -55,7 +55,7 @@ final class ClassAgreement implements Agreement {
   }
 
   static boolean isRare(long cases, long items) {
-    return cases >= FEWEST_CASES && RARE_ONE_IN * cases <= items;
+    return cases >= MIN_CASES && RARE_ONE_IN * cases <= items;
   }
 
   /** A threshold that finds a rare class lowers the share of right answers. */

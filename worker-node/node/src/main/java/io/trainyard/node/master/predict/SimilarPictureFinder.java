@@ -20,7 +20,7 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
   private static final int WANTED = 3;
 
   /** Bounds the time. Stored splits are interleaved, so their first pictures are a fair sample. */
-  private static final int MOST_SEARCHED = 5000;
+  private static final int MAX_SEARCHED_PICTURES = 5000;
 
   private record Candidate(Split split, long index, double squaredDistance) {}
 
@@ -29,7 +29,7 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
     List<Candidate> nearest = List.of();
     for (Split split : splits) {
       for (EncodingJob job : EncodingJob.of(manifest, split, embedding)) {
-        if (job.position() < MOST_SEARCHED) {
+        if (job.position() < MAX_SEARCHED_PICTURES) {
           nearest =
               Stream.concat(nearest.stream(), candidates(job, wanted))
                   .sorted(Comparator.comparingDouble(Candidate::squaredDistance))

@@ -22,13 +22,13 @@ public record StoredModelLoader(StoredFiles blobs) {
   /** A checkpoint contains three numbers of 4 bytes for each parameter; some have four. */
   private static final long BYTES_PER_PARAMETER = 12;
 
-  private static final long MOST_BYTES_PER_PARAMETER = 16;
+  private static final long MAX_BYTES_PER_PARAMETER = 16;
 
   /** For the description of classes and columns. */
   private static final long OTHER_BYTES = 32 << 20;
 
   /** Larger files are not even copied. */
-  static final long MAX_BYTES = ModelCache.MAX_PARAMETERS * MOST_BYTES_PER_PARAMETER + OTHER_BYTES;
+  static final long MAX_BYTES = ModelCache.MAX_PARAMETERS * MAX_BYTES_PER_PARAMETER + OTHER_BYTES;
 
   /**
    * Loads a model; empty if its file does not exist any more.
