@@ -37,12 +37,12 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
   }
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     return count(item, outputs, false);
   }
 
   @Override
-  public long parameterUses(ItemShape item, int outputs) {
+  public long multiplyAdds(ItemShape item, int outputs) {
     return count(item, outputs, true);
   }
 

@@ -15,7 +15,7 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   }
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     return parameters(inputFormat().shape(item).get(0), units, outputs);
   }
 
@@ -31,8 +31,8 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   }
 
   @Override
-  public long parameterUses(ItemShape item, int outputs) {
-    return parameters(item, outputs) * inputFormat().shape(item).get(1);
+  public long multiplyAdds(ItemShape item, int outputs) {
+    return parameterCount(item, outputs) * inputFormat().shape(item).get(1);
   }
 
   /** Each layer gives the next one its units of all steps; the last one only those at the end. */

@@ -9,7 +9,7 @@ import org.deeplearning4j.nn.weights.WeightInit;
 record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     return parameters(item.size(), units, outputs);
   }
 

@@ -49,11 +49,11 @@ public interface NetworkArchitecture {
   }
 
   /** The number of trainable parameters, with those of the output layer. */
-  long parameters(ItemShape item, int outputs);
+  long parameterCount(ItemShape item, int outputs);
 
   /** How often the forward pass of one item multiplies by a parameter, roughly. */
-  default long parameterUses(ItemShape item, int outputs) {
-    return parameters(item, outputs);
+  default long multiplyAdds(ItemShape item, int outputs) {
+    return parameterCount(item, outputs);
   }
 
   void addTo(HiddenLayers layers, ItemShape item);
@@ -64,12 +64,12 @@ public interface NetworkArchitecture {
   }
 
   /** Whether it starts with layers that are fitted to the training items before the first step. */
-  default boolean hasFittedLayers() {
+  default boolean initsFromData() {
     return false;
   }
 
   /** The parameters of these layers, for a sample of the training items. */
-  default float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+  default float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
     return new float[0];
   }
 

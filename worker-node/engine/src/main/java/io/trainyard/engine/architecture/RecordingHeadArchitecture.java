@@ -29,7 +29,7 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     return 2L * item.size() + MlpArchitecture.parameters(item.size(), units, outputs);
   }
 
@@ -61,12 +61,12 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public boolean hasFittedLayers() {
+  public boolean initsFromData() {
     return true;
   }
 
   @Override
-  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+  public float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
     int size = item.size();
     float[] parameters = new float[2 * size];
     for (int feature = 0; feature < size; feature++) {

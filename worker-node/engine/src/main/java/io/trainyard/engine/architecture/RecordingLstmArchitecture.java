@@ -44,13 +44,13 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     return convolutions(item).stream().mapToLong(Convolution::parameters).sum()
         + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs);
   }
 
   @Override
-  public long parameterUses(ItemShape item, int outputs) {
+  public long multiplyAdds(ItemShape item, int outputs) {
     List<Convolution> both = convolutions(item);
     return both.stream()
             .mapToLong(convolution -> convolution.parameters() * convolution.outputSteps())
@@ -78,13 +78,13 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public boolean hasFittedLayers() {
+  public boolean initsFromData() {
     return true;
   }
 
   @Override
-  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
-    return new FirstFilters(item, convolutions(item).get(0).kernel(), new Random(seed))
+  public float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
+    return new FilterInitializer(item, convolutions(item).get(0).kernel(), new Random(seed))
         .parameters(sample, FIRST_FILTERS);
   }
 

@@ -39,7 +39,7 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   private static final double BIAS_RATE = 1.6;
 
   @Override
-  public long parameters(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputs) {
     long features = (long) item.size() * featuresOfColumn(item);
     return 6 * features + MlpArchitecture.parameters(features, units, outputs);
   }
@@ -103,12 +103,12 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   }
 
   @Override
-  public boolean hasFittedLayers() {
+  public boolean initsFromData() {
     return true;
   }
 
   @Override
-  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+  public float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
     return ColumnFeatures.parameters(sample, target, item.size(), featuresOfColumn(item));
   }
 

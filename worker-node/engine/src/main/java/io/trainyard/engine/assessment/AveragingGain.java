@@ -39,7 +39,7 @@ final class AveragingGain {
     if (!training.hasFolds()) {
       return 0;
     }
-    if (training.job().learnsTest()) {
+    if (training.job().trainsOnTestSplit()) {
       boolean share = training.job().layout().target().metric().isShare();
       return USUAL_SAVING * (share ? Mean.errorOf(heldOut).value() : 1);
     }

@@ -44,7 +44,7 @@ record Evidence(
   private static Optional<Evidence> chosen(
       FinishedTraining training, List<JudgedAnswer> all, double gain) {
     Estimator estimator = new Estimator(training::groupOf, training.judge());
-    if (training.job().learnsTest()) {
+    if (training.job().trainsOnTestSplit()) {
       return Optional.of(new Evidence(some -> estimator.ofFolds(some, gain), all));
     }
     List<JudgedAnswer> test =
@@ -84,7 +84,8 @@ record Evidence(
                 place -> job.groups().position(place.split(), place.index()),
                 split -> job.split(split).items(),
                 heldOut(training),
-                answers.stream().allMatch(answer -> job.isApart(answer.position().split())))
+                answers.stream()
+                    .allMatch(answer -> job.isUnseenByAllNetworks(answer.position().split())))
             .of(changes)
             .withSums(estimate.sums());
     // What flatters the accuracy also flatters the figures of the rare class, so only bad ones

@@ -48,7 +48,7 @@ public record FinishedTraining(
   }
 
   long learnedItems() {
-    return job.learnedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
+    return job.trainedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
   boolean isConfirmed(Position position) {
@@ -67,13 +67,13 @@ public record FinishedTraining(
   static long passes(TrainingJob job, int epochs, int networks) {
     double learned = (double) job.training().items() * epochs * networks;
     return (long)
-        Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameters());
+        Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameterCount());
   }
 
   /**
    * How many numbers a search for neighbours may compare; that is ten times slower than a network.
    */
   long comparisons() {
-    return passes() * job.layout().parameters() / 10;
+    return passes() * job.layout().parameterCount() / 10;
   }
 }

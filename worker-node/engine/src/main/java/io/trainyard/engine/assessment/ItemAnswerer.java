@@ -27,12 +27,12 @@ final class ItemAnswerer {
    * @param step called after each batch
    */
   ItemAnswerer(FinishedTraining training, Runnable step) {
-    this(training, step, training.model()::answers);
+    this(training, step, training.model()::meanOutputsWithTrees);
   }
 
   /** Leaves the trees out, which know their training items much better than a network does. */
   static ItemAnswerer withoutTrees(FinishedTraining training) {
-    return new ItemAnswerer(training, training.step(), TrainedModel::meanAnswers);
+    return new ItemAnswerer(training, training.step(), TrainedModel::meanOutputs);
   }
 
   private ItemAnswerer(

@@ -36,7 +36,7 @@ final class Neighbours {
     List<Neighbours> all = items.stream().map(item -> new Neighbours(item, wanted)).toList();
     int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
     long left = items.isEmpty() ? 0 : training.comparisons() / scan.itemSize() / items.size();
-    for (Split split : training.job().learnedSplits()) {
+    for (Split split : training.job().trainedSplits()) {
       scan.first(split, left, batch -> offer(training, batch, all, groups));
       left -= training.job().split(split).items();
     }

@@ -3,7 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
-import io.trainyard.engine.model.SideBySide;
+import io.trainyard.engine.model.ParallelInference;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Mean;
@@ -52,7 +52,7 @@ final class PermutationImportance {
     for (int row = 0; row < sample.size(); row++) {
       HeldOutAnswer held = sample.get(row);
       List<Network> networks =
-          training.job().isApart(held.split()) ? all : List.of(all.get(held.fold()));
+          training.job().isUnseenByAllNetworks(held.split()) ? all : List.of(all.get(held.fold()));
       byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
     boolean folds = byNetworks.size() > 1;
@@ -93,7 +93,9 @@ final class PermutationImportance {
    */
   private static List<HeldOutAnswer> sample(FinishedTraining training, long most) {
     List<HeldOutAnswer> pooled =
-        training.heldOut().stream().filter(held -> !training.job().isApart(held.split())).toList();
+        training.heldOut().stream()
+            .filter(held -> !training.job().isUnseenByAllNetworks(held.split()))
+            .toList();
     boolean pooledOnly = training.hasFolds() && !pooled.isEmpty();
     return (pooledOnly ? pooled : training.heldOut())
         .stream()
@@ -143,7 +145,7 @@ final class PermutationImportance {
       return List.of(answers.judged(groups.get(0), items.apply(0)));
     }
     training.step().run();
-    return SideBySide.map(
+    return ParallelInference.map(
         groups.stream().map(networks -> networks.get(0)).toList(),
         fold -> ofFolds.get(fold).judged(groups.get(fold), items.apply(fold)));
   }

@@ -61,7 +61,7 @@ public final class ModelCalibrator {
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step)
       throws IOException {
     List<HeldOutAnswer> single =
-        heldOut.stream().filter(answer -> !job.isApart(answer.split())).toList();
+        heldOut.stream().filter(answer -> !job.isUnseenByAllNetworks(answer.split())).toList();
     Target target = job.layout().target();
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
@@ -83,7 +83,9 @@ public final class ModelCalibrator {
     try (ItemStream stream = test.inOrder()) {
       while (items.size() < MAX_ITEMS && stream.next(batch)) {
         List<float[]> answers =
-            networks.stream().map(network -> model.answers(List.of(network), batch)).toList();
+            networks.stream()
+                .map(network -> model.meanOutputsWithTrees(List.of(network), batch))
+                .toList();
         for (int item = 0; item < batch.items(); item++) {
           int from = item * outputs;
           items.add(

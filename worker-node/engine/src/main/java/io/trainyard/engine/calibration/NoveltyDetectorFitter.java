@@ -52,7 +52,10 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
     }
     ColumnSurvey survey = new ColumnSurvey(columns);
     for (SplitData split :
-        Stream.of(Split.values()).filter(split -> !job.isApart(split)).map(job::split).toList()) {
+        Stream.of(Split.values())
+            .filter(split -> !job.isUnseenByAllNetworks(split))
+            .map(job::split)
+            .toList()) {
       read(split, split.items(), ColumnRanges.size(columns), item -> survey.add(item.features()));
     }
     return survey.ranges();

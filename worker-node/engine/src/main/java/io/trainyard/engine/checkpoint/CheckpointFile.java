@@ -48,14 +48,14 @@ public final class CheckpointFile {
     StoredZipWriter zip = new StoredZipWriter(to);
     add(zip, HEADER, digest, out -> out.write(head));
     add(zip, PARAMETERS, digest, out -> Nd4jArrayCodec.write(network.parameters(), out));
-    add(zip, UPDATER, digest, out -> Nd4jArrayCodec.write(network.updater(), out));
+    add(zip, UPDATER, digest, out -> Nd4jArrayCodec.write(network.optimizerState(), out));
     FloatArray best = checkpoint.state().bestParameters();
     if (best != null) {
       add(zip, BEST, digest, out -> Nd4jArrayCodec.write(best, out));
     }
     TrainingSnapshot.Folds folds = checkpoint.state().folds();
     if (folds != null) {
-      add(zip, ANSWERS, digest, out -> Nd4jArrayCodec.write(folds.answers(), out));
+      add(zip, ANSWERS, digest, out -> Nd4jArrayCodec.write(folds.predictions(), out));
     }
     zip.add(HASH, HexFormat.of().formatHex(digest.digest()));
     zip.finish();
@@ -107,7 +107,7 @@ public final class CheckpointFile {
   private static void checkFinite(NetworkState network) {
     try {
       Nd4jArrayCodec.checkFinite(PARAMETERS, network.parameters());
-      Nd4jArrayCodec.checkFinite(UPDATER, network.updater());
+      Nd4jArrayCodec.checkFinite(UPDATER, network.optimizerState());
     } catch (InvalidArchiveException e) {
       throw new InvalidCheckpointException(e.fault(), e);
     }

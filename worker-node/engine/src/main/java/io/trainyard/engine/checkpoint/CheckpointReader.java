@@ -75,7 +75,7 @@ final class CheckpointReader {
   TrainedModel readForPrediction() throws IOException {
     CheckpointHeader head = head();
     int parameters = parameters(head);
-    if (head.provenance().networkCount() > 1 || head.provenance().adapterParameters() > 0) {
+    if (head.provenance().networkCount() > 1 || head.provenance().adapterParameterCount() > 0) {
       return partsForPrediction(head.provenance(), parameters);
     }
     return TrainedModel.forPrediction(
@@ -161,7 +161,7 @@ final class CheckpointReader {
   /** Of all networks together. */
   private static int parameters(CheckpointHeader head) {
     try {
-      return Math.toIntExact(head.provenance().totalParameters());
+      return Math.toIntExact(head.provenance().totalParameterCount());
     } catch (TrainyardException | IllegalArgumentException | ArithmeticException e) {
       throw new InvalidCheckpointException("describes an impossible network: " + e.getMessage(), e);
     }

@@ -17,7 +17,7 @@ import io.trainyard.engine.train.TrainingSnapshot;
 public record TrainingCheckpoint(
     String runId, int attempt, ModelProvenance provenance, TrainingSnapshot state) {
   public TrainingCheckpoint {
-    long parameters = provenance.totalParameters();
+    long parameters = provenance.totalParameterCount();
     int networks = provenance.networkCount();
     TrainingSnapshot.Folds folds = state.folds();
     if (attempt < 1) {
@@ -30,7 +30,8 @@ public record TrainingCheckpoint(
     FloatArray best = state.bestParameters();
     if ((best != null && best.length() != parameters)
         || state.network().parameters().length() != parameters
-        || state.network().updater().length() != (long) networks * provenance.optimizerStateSize()
+        || state.network().optimizerState().length()
+            != (long) networks * provenance.optimizerStateSize()
         || networks != provenance.hyperparameters().folds()
         || (folds != null && folds.progress().size() != networks)) {
       throw new IllegalArgumentException(

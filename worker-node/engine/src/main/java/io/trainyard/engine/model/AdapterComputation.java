@@ -28,7 +28,7 @@ final class AdapterComputation implements Computation {
   private final Optimizer optimizer;
   private final double weightDecay;
   private final boolean samplesBackward;
-  private final NetworkNumbers numbers;
+  private final ParameterStore numbers;
 
   AdapterComputation(
       MultiLayerNetwork head,
@@ -40,13 +40,13 @@ final class AdapterComputation implements Computation {
     this.encoder = encoder;
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    this.samplesBackward = Computation.maySample(settings, layout);
+    this.samplesBackward = Computation.allowsImportanceSampling(settings, layout);
     this.numbers =
-        new NetworkNumbers(head, Parameter.sizeOf(encoder.parameters()), optimizer.moments());
+        new ParameterStore(head, Parameter.sizeOf(encoder.parameters()), optimizer.momentCount());
   }
 
   @Override
-  public NetworkNumbers numbers() {
+  public ParameterStore parameterStore() {
     return numbers;
   }
 
@@ -62,7 +62,7 @@ final class AdapterComputation implements Computation {
   }
 
   @Override
-  public Step learn(Batch batch, Settings settings) {
+  public StepResult trainStep(Batch batch, StepSettings settings) {
     encoder.setParameters(numbers.parameters().toArray());
     BatchLoss loss = new BatchLoss(layout.target(), batch, settings.classWeights());
     int[] positions = positions(batch);
@@ -84,7 +84,7 @@ final class AdapterComputation implements Computation {
             weightDecay,
             List.of(new OptimizerStep.Group(0, gradient.length, 1)));
     new ParameterUpdate(
-            numbers.parameters().buffer(), numbers.state().buffer(), step, batch.items())
+            numbers.parameters().buffer(), numbers.optimizerState().buffer(), step, batch.items())
         .accept(0, gradient, 0, gradient.length, /* weights= */ true);
     head.setIterationCount(head.getIterationCount() + 1);
     return loss.result();

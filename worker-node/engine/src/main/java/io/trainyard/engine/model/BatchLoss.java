@@ -28,11 +28,11 @@ final class BatchLoss {
     losses[item] = target.lossAndError(batch, item, weight, output);
   }
 
-  Computation.Step result() {
+  Computation.StepResult result() {
     double sum = 0;
     for (double loss : losses) {
       sum += loss;
     }
-    return new Computation.Step(sum / batch.items(), target.score(batch, answers));
+    return new Computation.StepResult(sum / batch.items(), target.score(batch, answers));
   }
 }

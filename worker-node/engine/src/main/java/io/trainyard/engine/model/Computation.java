@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /** Computes with the parameters and the optimizer's state of a DL4J network. Not thread-safe. */
 sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterComputation {
   /** Restores DL4J's order of the numbers, which holds until the next step. */
-  NetworkNumbers numbers();
+  ParameterStore parameterStore();
 
   /** Returns the answers, item by item. */
   float[] predict(Batch batch);
 
   /** Changes the parameters by one step, and counts the iteration. */
-  Step learn(Batch batch, Settings settings);
+  StepResult trainStep(Batch batch, StepSettings settings);
 
   /** Frees native memory of its own at once. */
   default void release() {}
@@ -25,11 +25,11 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterCo
    *
    * @param classWeights how much an item of each class counts; null if all count the same
    * @param seed of dropout and importance sampling
-   * @param parts see {@link Network#learn(Batch, double)}
+   * @param parts see {@link Network#trainStep(Batch, double)}
    * @param weight multiplies the mean gradient of the batch
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Settings(
+  record StepSettings(
       double learningRate,
       float @Nullable [] classWeights,
       long seed,
@@ -41,10 +41,10 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterCo
    *
    * @param score null if it was not measured for this batch
    */
-  record Step(double loss, @Nullable Score score) {}
+  record StepResult(double loss, @Nullable Score score) {}
 
   /** Whether the gradient of a step may come from an importance sample of its batch. */
-  static boolean maySample(Hyperparameters settings, NetworkLayout layout) {
+  static boolean allowsImportanceSampling(Hyperparameters settings, NetworkLayout layout) {
     return !settings.get(HyperparameterCatalog.GRADIENT, layout.model()).equals("exact");
   }
 }

@@ -21,17 +21,17 @@ final class Dl4jComputation implements Computation {
   private static final int SCORE_INTERVAL = 10;
 
   private final MultiLayerNetwork network;
-  private final NetworkNumbers numbers;
-  private final UpdaterGroups groups;
+  private final ParameterStore numbers;
+  private final ParameterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
   private float @Nullable [] weightsOfLoss;
   private double batchWeight = 1;
 
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
-    this.groups = new UpdaterGroups(network, learningRate);
+    this.groups = new ParameterGroups(network, learningRate);
     this.network = network;
-    this.numbers = new NetworkNumbers(network, /* fast= */ false);
+    this.numbers = new ParameterStore(network, /* fast= */ false);
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
     target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
@@ -53,7 +53,7 @@ final class Dl4jComputation implements Computation {
   }
 
   @Override
-  public NetworkNumbers numbers() {
+  public ParameterStore parameterStore() {
     return numbers;
   }
 
@@ -63,7 +63,7 @@ final class Dl4jComputation implements Computation {
   }
 
   @Override
-  public Step learn(Batch batch, Settings settings) {
+  public StepResult trainStep(Batch batch, StepSettings settings) {
     float[] classWeights = settings.classWeights();
     if (classWeights != null
         && classWeights != weightsOfLoss
@@ -79,7 +79,7 @@ final class Dl4jComputation implements Computation {
     double penalty = network.calcRegularizationScore(true);
     Nd4j.getRandom().setSeed(settings.seed());
     network.fit(arrays.features(batch), arrays.targets(batch));
-    return new Step(network.score() - penalty, score);
+    return new StepResult(network.score() - penalty, score);
   }
 
   @Override

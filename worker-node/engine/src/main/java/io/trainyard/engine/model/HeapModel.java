@@ -74,7 +74,7 @@ public final class HeapModel implements PredictingModel {
 
   static boolean supports(ModelProvenance provenance) {
     return provenance.layout().architecture() instanceof DenseArchitecture
-        && provenance.totalParameters() <= MAX_PARAMETERS
+        && provenance.totalParameterCount() <= MAX_PARAMETERS
         && SimdAvailability.isAvailable();
   }
 
@@ -99,7 +99,7 @@ public final class HeapModel implements PredictingModel {
   }
 
   @Override
-  public float[][] predictNumbers(List<float[]> items) {
+  public float[][] predict(List<float[]> items) {
     if (items.size() != 1) {
       return compute(items);
     }

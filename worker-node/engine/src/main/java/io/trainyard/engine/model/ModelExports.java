@@ -28,7 +28,7 @@ public final class ModelExports {
       case NUMBER ->
           new NumberExport(
               model.labels().get(0),
-              model.numbers().loss(),
+              model.regressionTarget().loss(),
               Objects.requireNonNullElse(model.shift(), 0.0),
               model.rangeMargin());
     };

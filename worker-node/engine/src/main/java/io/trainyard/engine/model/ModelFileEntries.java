@@ -61,7 +61,7 @@ final class ModelFileEntries {
   /** The file has the parameters of exactly the networks that its provenance states. */
   static void checkNetworks(ZipFile zip, ModelProvenance provenance) {
     arrays(provenance).forEach(name -> require(zip, name));
-    if (provenance.adapterParameters() == 0 && zip.getEntry(ModelFile.ADAPTERS) != null) {
+    if (provenance.adapterParameterCount() == 0 && zip.getEntry(ModelFile.ADAPTERS) != null) {
       refuse(ModelFile.ADAPTERS);
     }
     Stream.concat(

@@ -53,7 +53,7 @@ final class ModelFileReader {
 
   static PredictingModel toServe(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
-    int parameters = Math.toIntExact(layout(provenance).parameters());
+    int parameters = Math.toIntExact(layout(provenance).parameterCount());
     if (!HeapModel.supports(provenance)) {
       return forPrediction(zip);
     }
@@ -74,12 +74,12 @@ final class ModelFileReader {
     return encoder.isEmpty()
         ? null
         : new Adapters(
-            encoder.get(), array(zip, ModelFile.ADAPTERS, provenance.adapterParameters()));
+            encoder.get(), array(zip, ModelFile.ADAPTERS, provenance.adapterParameterCount()));
   }
 
   static ModelParameters parameters(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
-    int parameters = Math.toIntExact(layout(provenance).parameters());
+    int parameters = Math.toIntExact(layout(provenance).parameterCount());
     List<ByteBuffer> networks = new ArrayList<>();
     for (String entry : ModelFileEntries.coefficients(provenance)) {
       networks.add(mapped(zip, entry, parameters));
@@ -169,7 +169,7 @@ final class ModelFileReader {
   static ModelProvenance check(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
     NetworkLayout layout = layout(provenance);
-    int parameters = Math.toIntExact(layout.parameters());
+    int parameters = Math.toIntExact(layout.parameterCount());
     checkClasses(configuration(zip), layout, provenance);
     for (String entry : ModelFileEntries.coefficients(provenance)) {
       try (InputStream in = open(zip, entry, parameters)) {
@@ -213,7 +213,7 @@ final class ModelFileReader {
     ModelProvenance provenance = provenance(zip);
     checkClasses(configuration(zip), layout(provenance), provenance);
     Objects.checkIndex(network, provenance.networkCount());
-    int parameters = Math.toIntExact(provenance.layout().parameters());
+    int parameters = Math.toIntExact(provenance.layout().parameterCount());
     FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
     Adapters adapters = adapters(zip, provenance);
     if (adapters != null) {

@@ -171,12 +171,12 @@ public record ModelProvenance(
   }
 
   /** The parameters of all networks and adapters together. */
-  public long totalParameters() {
-    return layout().parameters() * networkCount() + adapterParameters();
+  public long totalParameterCount() {
+    return layout().parameterCount() * networkCount() + adapterParameterCount();
   }
 
   /** 0 unless the encoder is fine-tuned. */
-  public int adapterParameters() {
+  public int adapterParameterCount() {
     return tunedEncoder()
         .map(encoder -> Parameter.sizeOf(Adapters.parametersOf(encoder)))
         .orElse(0);
@@ -218,7 +218,7 @@ public record ModelProvenance(
   }
 
   /** The target of a model that predicts a number; cheaper than its {@link #layout}. */
-  public Numbers numbers() {
+  public Numbers regressionTarget() {
     return Numbers.of(
         ((OneNumber) label()).scale(), hyperparameters.get(HyperparameterCatalog.ANSWER, model));
   }
@@ -244,8 +244,8 @@ public record ModelProvenance(
   /** How many numbers the optimizer keeps between two steps. */
   public int optimizerStateSize() {
     long size =
-        (layout().parameters() + adapterParameters())
-            * Optimizer.of(hyperparameters, model).moments();
+        (layout().parameterCount() + adapterParameterCount())
+            * Optimizer.of(hyperparameters, model).momentCount();
     return Math.toIntExact(size);
   }
 }

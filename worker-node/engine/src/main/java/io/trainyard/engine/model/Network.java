@@ -19,7 +19,7 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * A neural network that can learn and predict. Not thread-safe. With the same layout, seed and
  * batches, the parameters are the same to the bit.
  */
-public final class Network implements LearningNetwork {
+public final class Network implements TrainableNetwork {
   /** A share of a full batch. With more items, the last batch of an epoch does no harm. */
   private static final double TINY_BATCH = 1.0 / 8;
 
@@ -63,7 +63,7 @@ public final class Network implements LearningNetwork {
   }
 
   /** Networks that are the head of this encoder, and whose parameters include its adapters. */
-  public static Factory behind(TunableEncoder encoder) {
+  public static Factory fineTuning(TunableEncoder encoder) {
     return (layout, settings) ->
         new Network(
             layout,
@@ -125,18 +125,19 @@ public final class Network implements LearningNetwork {
     classWeights = weights.clone();
   }
 
-  /** Whether {@link #fitColumns} is due before the next step. */
-  public boolean needsColumnsFitted() {
-    return iteration() == 0 && layout.architecture().hasFittedLayers();
+  /** Whether {@link #initFromData} is due before the next step. */
+  public boolean needsInitFromData() {
+    return iteration() == 0 && layout.architecture().initsFromData();
   }
 
   /** Fits the first layers to a sample of the training items. */
-  public void fitColumns(Batch sample) {
-    if (layout.architecture().hasFittedLayers()) {
+  public void initFromData(Batch sample) {
+    if (layout.architecture().initsFromData()) {
       float[] first =
           layout
               .architecture()
-              .firstParameters(sample, layout.itemShape(), layout.target(), hyperparameters.seed());
+              .initialParameters(
+                  sample, layout.itemShape(), layout.target(), hyperparameters.seed());
       liveParameters().put(0, first, first.length);
     }
   }
@@ -166,8 +167,8 @@ public final class Network implements LearningNetwork {
    *
    * @return its mean loss before the step, in which classes have their weights
    */
-  public double learn(Batch batch) {
-    return learn(batch, 1);
+  public double trainStep(Batch batch) {
+    return trainStep(batch, 1);
   }
 
   /**
@@ -175,13 +176,13 @@ public final class Network implements LearningNetwork {
    *
    * @param parts how many such parts make the whole batch
    */
-  public double learn(Batch batch, double parts) {
+  public double trainStep(Batch batch, double parts) {
     // So that a resumed training has the same randomness, it depends only on seed and iteration.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
-    Computation.Step step =
-        computation.learn(
+    Computation.StepResult step =
+        computation.trainStep(
             batch,
-            new Computation.Settings(
+            new Computation.StepSettings(
                 learningRate, classWeights, seed, parts, weightOf(batch, parts)));
     if (step.score() != null) {
       trainingScore = step.score();
@@ -224,21 +225,21 @@ public final class Network implements LearningNetwork {
 
   /** Copies everything that learning changes. Takes about a millisecond for a default network. */
   @Override
-  public NetworkState state() {
+  public NetworkState copyState() {
     NetworkState now = liveState();
     return new NetworkState(
-        now.parameters().copy(), now.updater().copy(), now.iteration(), now.epoch());
+        now.parameters().copy(), now.optimizerState().copy(), now.iteration(), now.epoch());
   }
 
   /** The parameters without a copy: they are valid until the next step. */
   FloatArray liveParameters() {
-    return computation.numbers().parameters();
+    return computation.parameterStore().parameters();
   }
 
   /** The state without a copy: it is valid until the next step. */
   @Override
   public NetworkState liveState() {
-    FloatArray updater = computation.numbers().state();
+    FloatArray updater = computation.parameterStore().optimizerState();
     return new NetworkState(
         liveParameters(), updater, network.getIterationCount(), network.getEpochCount());
   }
@@ -251,10 +252,10 @@ public final class Network implements LearningNetwork {
   @Override
   public void restore(NetworkState state) {
     restoreParameters(state.parameters());
-    FloatArray updater = computation.numbers().state();
-    if (state.updater().length() > 0) {
-      checkLength("updater state", state.updater().length(), updater.length());
-      updater.set(state.updater());
+    FloatArray updater = computation.parameterStore().optimizerState();
+    if (state.optimizerState().length() > 0) {
+      checkLength("updater state", state.optimizerState().length(), updater.length());
+      updater.set(state.optimizerState());
     }
     network.setIterationCount(state.iteration());
     network.setEpochCount(state.epoch());
@@ -307,7 +308,7 @@ public final class Network implements LearningNetwork {
     return stock.toJson();
   }
 
-  /** Its arrays may be out of date: see {@link NetworkNumbers}. */
+  /** Its arrays may be out of date: see {@link ParameterStore}. */
   MultiLayerNetwork dl4j() {
     return network;
   }

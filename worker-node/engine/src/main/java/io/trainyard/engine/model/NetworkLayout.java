@@ -82,18 +82,18 @@ public record NetworkLayout(
                   hyperparameters.get(HyperparameterCatalog.ANSWER, model));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
-    if (layout.parameters() > MAX_PARAMETERS) {
+    if (layout.parameterCount() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
           model,
           item,
           ShapeObstacle.of(
               "the network would have "
-                  + layout.parameters()
+                  + layout.parameterCount()
                   + " parameters, more than "
                   + MAX_PARAMETERS
                   + "; scale the items down or choose smaller layers.",
               ReasonCode.MODEL_TOO_LARGE,
-              layout.parameters(),
+              layout.parameterCount(),
               MAX_PARAMETERS));
     }
     return layout;
@@ -111,7 +111,7 @@ public record NetworkLayout(
    * @throws UnsupportedShapeException if not; the message says what to do
    */
   public void checkTrainable() {
-    if (parameters() <= MAX_TRAINABLE_PARAMETERS) {
+    if (parameterCount() <= MAX_TRAINABLE_PARAMETERS) {
       return;
     }
     boolean filters = HyperparameterCatalog.FILTERS.defaultOf(model).isPresent();
@@ -128,12 +128,12 @@ public record NetworkLayout(
                 Locale.ROOT,
                 "the network would have %,d parameters, but at most %,d fit into the memory of a"
                     + " worker. Choose %s%s.",
-                parameters(),
+                parameterCount(),
                 MAX_TRAINABLE_PARAMETERS,
                 layers,
                 items),
             ReasonCode.MODEL_TOO_LARGE,
-            parameters(),
+            parameterCount(),
             MAX_TRAINABLE_PARAMETERS));
   }
 
@@ -150,8 +150,8 @@ public record NetworkLayout(
   }
 
   /** The number of trainable parameters. */
-  public long parameters() {
-    return architecture.parameters(itemShape, target.outputs());
+  public long parameterCount() {
+    return architecture.parameterCount(itemShape, target.outputs());
   }
 
   /** For each input of the network, the index of the item's number that it takes. */

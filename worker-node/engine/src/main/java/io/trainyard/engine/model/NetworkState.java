@@ -5,13 +5,14 @@ import io.trainyard.engine.archive.FloatArray;
 /**
  * Everything that learning changes in a network. The arrays are in DL4J's flat order.
  *
- * @param updater the optimizer's moments; empty if not kept
+ * @param optimizerState the optimizer's moments; empty if not kept
  */
-public record NetworkState(FloatArray parameters, FloatArray updater, int iteration, int epoch) {
+public record NetworkState(
+    FloatArray parameters, FloatArray optimizerState, int iteration, int epoch) {
 
   /** Frees the memory of a copy at once if it is outside the heap. */
   public void release() {
     parameters.release();
-    updater.release();
+    optimizerState.release();
   }
 }

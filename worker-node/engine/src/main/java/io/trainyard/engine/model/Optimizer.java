@@ -21,13 +21,13 @@ enum Optimizer {
 
   private static final double MOMENTUM = 0.9;
 
-  private final int moments;
+  private final int momentCount;
 
   /**
    * @param moments how many numbers it keeps for each parameter between two steps
    */
-  Optimizer(int moments) {
-    this.moments = moments;
+  Optimizer(int momentCount) {
+    this.momentCount = momentCount;
   }
 
   static Optimizer of(Hyperparameters hyperparameters, ModelType model) {
@@ -35,8 +35,8 @@ enum Optimizer {
         hyperparameters.get(HyperparameterCatalog.OPTIMIZER, model).toUpperCase(Locale.ROOT));
   }
 
-  int moments() {
-    return moments;
+  int momentCount() {
+    return momentCount;
   }
 
   /**
@@ -55,7 +55,7 @@ enum Optimizer {
 
   /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
   OptimizerStep step(
-      Computation.Settings settings,
+      Computation.StepSettings settings,
       double beta2,
       long iteration,
       double weightDecay,

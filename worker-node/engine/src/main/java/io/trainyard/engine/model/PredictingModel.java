@@ -19,7 +19,7 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
   int batchSize();
 
   /** The calibrated answer for the numbers that the network receives for each item. */
-  float[][] predictNumbers(List<float[]> items);
+  float[][] predict(List<float[]> items);
 
   /** Frees native memory at once; a model that has some cannot be used afterwards. */
   default void release() {}

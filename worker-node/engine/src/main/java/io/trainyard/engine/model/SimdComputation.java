@@ -22,8 +22,8 @@ final class SimdComputation implements Computation {
   private final Optimizer optimizer;
   private final double weightDecay;
   private final boolean samplesBackward;
-  private final NetworkNumbers numbers;
-  private final UpdaterGroups groups;
+  private final ParameterStore numbers;
+  private final ParameterGroups groups;
 
   /** The layers hold only working memory, which the many idle models of a master must give back. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
@@ -36,14 +36,15 @@ final class SimdComputation implements Computation {
   private SimdComputation(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
-    this.numbers = new NetworkNumbers(network, /* fast= */ true);
+    this.numbers = new ParameterStore(network, /* fast= */ true);
     this.layout = layout;
     this.target = layout.target();
-    this.groups = new UpdaterGroups(network, settings.learningRate());
+    this.groups = new ParameterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
     // In other data, one item can make the whole gradient of a weight, such as a rare word's.
-    this.samplesBackward = layout.classifiesPictures() && Computation.maySample(settings, layout);
+    this.samplesBackward =
+        layout.classifiesPictures() && Computation.allowsImportanceSampling(settings, layout);
   }
 
   /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */
@@ -56,7 +57,7 @@ final class SimdComputation implements Computation {
   }
 
   @Override
-  public NetworkNumbers numbers() {
+  public ParameterStore parameterStore() {
     if (learning != null) {
       learning.restoreOrder();
       learning = null;
@@ -74,7 +75,7 @@ final class SimdComputation implements Computation {
   }
 
   @Override
-  public Step learn(Batch batch, Settings settings) {
+  public StepResult trainStep(Batch batch, StepSettings settings) {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // First, because it may move the parameters.
     LearningMemory memory = memory();
@@ -94,7 +95,7 @@ final class SimdComputation implements Computation {
     return layers().heapBytes();
   }
 
-  private OptimizerStep nextStep(Settings settings) {
+  private OptimizerStep nextStep(StepSettings settings) {
     return optimizer.step(
         settings,
         layout.architecture().adamBeta2(),
@@ -104,9 +105,9 @@ final class SimdComputation implements Computation {
   }
 
   private LearningMemory memory() {
-    FloatBuffer state = numbers.state().buffer();
+    FloatBuffer state = numbers.optimizerState().buffer();
     if (gradient == null) {
-      gradient = NetworkNumbers.of(network.getFlattenedGradients()).buffer();
+      gradient = ParameterStore.of(network.getFlattenedGradients()).buffer();
     }
     return new LearningMemory(state, gradient);
   }

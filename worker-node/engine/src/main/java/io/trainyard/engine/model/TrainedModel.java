@@ -78,7 +78,7 @@ public final class TrainedModel implements PredictingModel {
    */
   public static TrainedModel forPrediction(ModelProvenance provenance, ParameterReader parameters)
       throws IOException {
-    if (provenance.totalParameters() > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
+    if (provenance.totalParameterCount() > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
       throw tooLargeForPrediction();
     }
     List<Network> networks = new ArrayList<>();
@@ -91,7 +91,7 @@ public final class TrainedModel implements PredictingModel {
       if (provenance.tunedEncoder().isEmpty()) {
         return model;
       }
-      FloatArray values = FloatArray.allocate(provenance.adapterParameters());
+      FloatArray values = FloatArray.allocate(provenance.adapterParameterCount());
       parameters.readInto(values);
       return model.with(new Adapters(provenance.tunedEncoder().orElseThrow(), values));
     } catch (IOException | RuntimeException e) {
@@ -149,9 +149,9 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** The mean answers of some of the networks, each together with its trees; not calibrated. */
-  public float[] answers(List<Network> some, Batch batch) {
+  public float[] meanOutputsWithTrees(List<Network> some, Batch batch) {
     return mean(
-        SideBySide.map(
+        ParallelInference.map(
             some,
             i ->
                 trees
@@ -205,7 +205,7 @@ public final class TrainedModel implements PredictingModel {
    * @throws IllegalArgumentException if an item has another size
    */
   @Override
-  public float[][] predictNumbers(List<float[]> items) {
+  public float[][] predict(List<float[]> items) {
     return predictInBatches(
         items,
         provenance,
@@ -213,7 +213,7 @@ public final class TrainedModel implements PredictingModel {
         some -> {
           Batch batch = network().newBatch(some.size());
           some.forEach(batch::add);
-          return answers(networks, batch);
+          return meanOutputsWithTrees(networks, batch);
         });
   }
 
@@ -260,8 +260,8 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
-  public static float[] meanAnswers(List<Network> networks, Batch batch) {
-    return mean(SideBySide.map(networks, i -> networks.get(i).predict(batch)));
+  public static float[] meanOutputs(List<Network> networks, Batch batch) {
+    return mean(ParallelInference.map(networks, i -> networks.get(i).predict(batch)));
   }
 
   static float[] mean(List<float[]> ofNetworks) {

@@ -92,7 +92,7 @@ public final class NativeRuntime {
       batch.add(new byte[shape.size()]);
     }
     for (int i = 0; i < WARM_UP_STEPS; i++) {
-      network.learn(batch);
+      network.trainStep(batch);
     }
     network.predict(batch);
     network.release();

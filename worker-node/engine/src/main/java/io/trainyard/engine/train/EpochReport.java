@@ -17,4 +17,4 @@ public record EpochReport(
     double trainLoss,
     Optional<EvaluationResult> validation,
     double seconds,
-    double imagesPerSecond) {}
+    double itemsPerSecond) {}

@@ -61,7 +61,7 @@ public final class ExplosionDetector {
   }
 
   /** What it knows. The jobs of a fold pass it on, because one can be shorter than an explosion. */
-  public FoldProgress.RecentLosses knowledge() {
+  public FoldProgress.RecentLosses state() {
     return new FoldProgress.RecentLosses(recentMean, learned, improved, highBatches);
   }
 

@@ -2,8 +2,8 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class FallbackNetwork implements AutoCloseable {
   /** 16 MB, which stay in the heap. A larger network needs its memory for learning. */
   private static final int MAX_MOMENTS = 4_000_000;
 
-  private final LearningNetwork network;
+  private final TrainableNetwork network;
   private final ExplosionDetector explosion;
   private @Nullable FloatArray parameters;
   private @Nullable FloatArray moments;
@@ -29,7 +29,7 @@ final class FallbackNetwork implements AutoCloseable {
   private long iteration;
   private long lastOffer;
 
-  FallbackNetwork(LearningNetwork network, ExplosionDetector explosion) {
+  FallbackNetwork(TrainableNetwork network, ExplosionDetector explosion) {
     this.network = network;
     this.explosion = explosion;
   }
@@ -62,12 +62,15 @@ final class FallbackNetwork implements AutoCloseable {
           validation.map(EvaluationResult::score).orElse(null),
           live.parameters().copy(),
           false);
-      moments = hasRoomForMoments() && live.updater().isFinite() ? live.updater().copy() : null;
+      moments =
+          hasRoomForMoments() && live.optimizerState().isFinite()
+              ? live.optimizerState().copy()
+              : null;
     }
   }
 
   boolean hasRoomForMoments() {
-    return network.liveState().updater().length() <= MAX_MOMENTS;
+    return network.liveState().optimizerState().length() <= MAX_MOMENTS;
   }
 
   /** Uses the copy of a training that keeps its best network anyway, which saves memory. */
@@ -99,13 +102,15 @@ final class FallbackNetwork implements AutoCloseable {
    * steps are then up to 6.6 times the rate, because it corrects for empty moments only at low
    * iteration counts.
    */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(TrainingTally tally, long at, double loss) {
+  Optional<TrainingOutcome.KeptNetwork> asStateAfter(ProgressTracker tally, long at, double loss) {
     if (parameters == null) {
       return Optional.empty();
     }
     TrainingProgress end = tally.afterDivergence(at, loss, iteration);
     FloatArray updater =
-        moments == null ? FloatArray.zeros(network.liveState().updater().length()) : moments.copy();
+        moments == null
+            ? FloatArray.zeros(network.liveState().optimizerState().length())
+            : moments.copy();
     return Optional.of(
         new TrainingOutcome.KeptNetwork(
             TrainingSnapshot.of(parameters.copy(), updater, end), iteration));

@@ -18,6 +18,6 @@ public record IterationReport(
     long iteration,
     long totalIterations,
     double loss,
-    double imagesPerSecond,
+    double itemsPerSecond,
     @Nullable Score score,
     Duration age) {}

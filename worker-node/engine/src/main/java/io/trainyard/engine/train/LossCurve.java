@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.score.Score;
-import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +58,13 @@ public final class LossCurve {
   }
 
   /** Spreads the time since the previous round over the batches, which are to be added next. */
-  public void roundEnded(List<LearnedBatch> batches, double now) {
-    itemsToCome = batches.stream().mapToLong(LearnedBatch::items).sum();
+  public void roundEnded(List<BatchMetrics> batches, double now) {
+    itemsToCome = batches.stream().mapToLong(BatchMetrics::items).sum();
     secondsPerItem = Math.max(0, now - roundEnd) / itemsToCome;
     roundEnd = now;
   }
 
-  void add(LearnedBatch batch) {
+  void add(BatchMetrics batch) {
     iterations++;
     items += batch.items();
     itemsToCome -= batch.items();

@@ -3,7 +3,7 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
 import io.trainyard.engine.train.parallel.HelperWorkers;
@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Cuts the epochs of a training into rounds, and gives them their rates. Not thread-safe. */
 final class RoundSchedule {
   private final TrainingJob job;
-  private final TrainingTally tally;
+  private final ProgressTracker tally;
   private final HelperWorkers helpers;
-  private final LearningNetwork network;
+  private final TrainableNetwork network;
   private final LearningRateSchedule rates;
   private final WorkerCounts workers;
   private @Nullable Division ahead;
 
   RoundSchedule(
-      TrainingJob job, TrainingTally tally, HelperWorkers helpers, LearningNetwork network) {
+      TrainingJob job, ProgressTracker tally, HelperWorkers helpers, TrainableNetwork network) {
     this.job = job;
     this.tally = tally;
     this.helpers = helpers;

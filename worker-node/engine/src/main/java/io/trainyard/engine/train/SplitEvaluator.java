@@ -44,11 +44,11 @@ public final class SplitEvaluator {
 
   /** Receives the answers, batch by batch. */
   @FunctionalInterface
-  public interface Answers {
+  public interface OutputSink {
     /** The first item of the batch has this position in the split. */
     void add(long first, Batch batch, float[] answers);
 
-    default Answers and(Answers other) {
+    default OutputSink and(OutputSink other) {
       return (first, batch, answers) -> {
         add(first, batch, answers);
         other.add(first, batch, answers);
@@ -57,8 +57,8 @@ public final class SplitEvaluator {
   }
 
   /** Returns the result, or empty if the training was stopped. */
-  public Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase, Answers receiver)
-      throws IOException {
+  public Optional<EvaluationResult> evaluate(
+      SplitData split, TrainingPhase phase, OutputSink receiver) throws IOException {
     long position = 0;
     Evaluator results = networks.get(0).layout().target().newEvaluator();
     try (ItemStream stream = split.inOrder()) {
@@ -66,7 +66,7 @@ public final class SplitEvaluator {
         if (stopSignal.isStopRequested()) {
           return Optional.empty();
         }
-        float[] answers = timer.time(phase, () -> TrainedModel.meanAnswers(networks, batch));
+        float[] answers = timer.time(phase, () -> TrainedModel.meanOutputs(networks, batch));
         results.add(batch, answers);
         receiver.add(position, batch, answers);
         position += batch.items();

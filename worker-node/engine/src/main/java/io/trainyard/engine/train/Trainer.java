@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.train.folds.FoldLearner;
-import io.trainyard.engine.train.folds.FoldTraining;
+import io.trainyard.engine.train.folds.CrossValidationLoop;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
@@ -40,8 +40,8 @@ public record Trainer(LongSupplier ticker) {
       HelperWorkers helpers)
       throws IOException {
     if (job.hyperparameters().folds() > 1) {
-      FoldLearner learner = new FoldLearner(job, "", ticker);
-      return trainFolds(job, listener, stop, steering, learner, FoldWorkers.only(learner));
+      FoldTrainer learner = new FoldTrainer(job, "", ticker);
+      return trainFolds(job, listener, stop, steering, learner, FoldWorkers.local(learner));
     }
     return new TrainingLoop(job, listener, stop, steering, helpers, ticker).run();
   }
@@ -55,9 +55,9 @@ public record Trainer(LongSupplier ticker) {
       TrainingListener listener,
       StopSignal stop,
       SteeringSource steering,
-      FoldLearner learner,
+      FoldTrainer learner,
       FoldWorkers workers)
       throws IOException {
-    return new FoldTraining(job, listener, stop, steering, learner, workers, ticker).run();
+    return new CrossValidationLoop(job, listener, stop, steering, learner, workers, ticker).run();
   }
 }

@@ -142,7 +142,7 @@ public record TrainingJob(
   }
 
   /** A training of the same network from the beginning, on other forms of the same items. */
-  public TrainingJob anew(Hyperparameters settings, Function<Split, SplitData> items) {
+  public TrainingJob fromScratch(Hyperparameters settings, Function<Split, SplitData> items) {
     return of(
             layout,
             settings,
@@ -163,8 +163,8 @@ public record TrainingJob(
    * Whether the folds cover the test items, too. The test's score then comes from their held-out
    * answers, so all of these must be kept.
    */
-  public boolean learnsTest() {
-    return hyperparameters.folds() > 1 && groups.testDrawn() && Fold.sampleOf(this).share() == 1;
+  public boolean trainsOnTestSplit() {
+    return hyperparameters.folds() > 1 && groups.testDrawn() && Fold.sampleOf(this).fraction() == 1;
   }
 
   /** The test if the folds have learned it: each item has the answer of the one that did not. */
@@ -175,16 +175,18 @@ public record TrainingJob(
   }
 
   /** The splits that the model learns. */
-  public List<Split> learnedSplits() {
+  public List<Split> trainedSplits() {
     if (hyperparameters.folds() == 1) {
       return List.of(Split.TRAINING);
     }
-    return learnsTest() ? List.of(Split.values()) : List.of(Split.TRAINING, Split.VALIDATION);
+    return trainsOnTestSplit()
+        ? List.of(Split.values())
+        : List.of(Split.TRAINING, Split.VALIDATION);
   }
 
   /** Whether no network has seen the items of a split, so that the whole model answers them. */
-  public boolean isApart(Split split) {
-    return split == Split.TEST && !learnsTest();
+  public boolean isUnseenByAllNetworks(Split split) {
+    return split == Split.TEST && !trainsOnTestSplit();
   }
 
   /** The epoch of a continued network that must be validated first, as the one to beat. */

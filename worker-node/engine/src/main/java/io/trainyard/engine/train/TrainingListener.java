@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 
 /**
  * Receives the events of a training, always on the learning thread, so a listener that blocks also
@@ -18,13 +18,13 @@ public interface TrainingListener {
   default void stepDone(TrainingPhase phase) {}
 
   /** Called for each iteration, with the network's training score if it has one. */
-  default void batchLearned(LearnedBatch batch) {}
+  default void batchDone(BatchMetrics batch) {}
 
   /** Called for each batch of a validation, whose first item has this position in the split. */
-  default void validationAnswered(long first, Batch batch, float[] answers) {}
+  default void validationBatchDone(long first, Batch batch, float[] answers) {}
 
   /** Called after the validation of a continued network, see {@link TrainingJob#epochToBeat}. */
-  default void startValidated(int epoch) {}
+  default void initialValidationDone(int epoch) {}
 
   /**
    * Called after every iteration unless the loss may be exploding, and again after each epoch. The
@@ -53,7 +53,7 @@ public interface TrainingListener {
    * Called before the test if the network of an earlier epoch becomes the model. It is the last
    * opportunity to copy the last state, from which another training can continue.
    */
-  default void lastStateEnds(RunningTraining training) {}
+  default void beforeBestEpochRestored(RunningTraining training) {}
 
   /** Called at the start if the network cannot use the fast path. */
   default void slowLayersUsed() {}

@@ -8,11 +8,11 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.folds.HeldOutSample;
+import io.trainyard.engine.train.parallel.BatchMetrics;
+import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.LearnedBatch;
-import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.WorkerShareLearner;
+import io.trainyard.engine.train.parallel.RoundTrainer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,16 +27,16 @@ public final class TrainingLoop implements RunningTraining {
   private final SuspensionTimer stopSignal;
   private final PhaseTimer timer;
   private final Network network;
-  private final TrainingTally tally;
+  private final ProgressTracker tally;
   private final RoundSchedule schedule;
-  private final WorkerShareLearner learner;
-  private final LocalSgdLearner rounds;
+  private final BatchTrainer learner;
+  private final RoundTrainer rounds;
   private final SplitEvaluator splitEvaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
-  private final DivergenceWatch divergence;
+  private final DivergenceMonitor divergence;
   private double validationSeconds;
 
   /** The sampled answers of the last planned validation, which the test would compute again. */
@@ -61,15 +61,15 @@ public final class TrainingLoop implements RunningTraining {
     if (!network.isFast()) {
       listener.slowLayersUsed();
     }
-    this.learner = new WorkerShareLearner(network, job.training(), job.hyperparameters(), timer);
-    this.rounds = new LocalSgdLearner(network, learner, helpers, timer, ticker);
+    this.learner = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
+    this.rounds = new RoundTrainer(network, learner, helpers, timer, ticker);
     this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.previousSeconds = from.seconds();
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
-    this.tally = new TrainingTally(job, earlyStopping, curve, listener, steering);
+    this.tally = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.schedule = new RoundSchedule(job, tally, helpers, network);
-    this.divergence = new DivergenceWatch(job, network, tally, earlyStopping);
+    this.divergence = new DivergenceMonitor(job, network, tally, earlyStopping);
   }
 
   private void restore(NetworkState state) {
@@ -89,7 +89,7 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingSnapshot copyState() {
-    return new TrainingSnapshot(network.state(), progress(), earlyStopping.bestParameters());
+    return new TrainingSnapshot(network.copyState(), progress(), earlyStopping.bestParameters());
   }
 
   @Override
@@ -135,7 +135,7 @@ public final class TrainingLoop implements RunningTraining {
               : TrainingOutcome.Diverged.again(
                   before,
                   hyperparameters().learningRate(),
-                  new TrainingSnapshot(network.state(), from));
+                  new TrainingSnapshot(network.copyState(), from));
       inUse = !(outcome instanceof TrainingOutcome.Diverged);
       return outcome;
     } finally {
@@ -154,13 +154,13 @@ public final class TrainingLoop implements RunningTraining {
     listener.phaseStarted(TrainingPhase.VALIDATE);
     Optional<EvaluationResult> result =
         splitEvaluator.evaluate(
-            job.validation(), TrainingPhase.VALIDATE, listener::validationAnswered);
+            job.validation(), TrainingPhase.VALIDATE, listener::validationBatchDone);
     if (result.isPresent()) {
       if (!result.get().hasDiverged()) {
         earlyStopping.offer(epoch.get(), result.get());
         divergence.updateFallback(result);
       }
-      listener.startValidated(epoch.get());
+      listener.initialValidationDone(epoch.get());
     }
     return result.isPresent();
   }
@@ -186,7 +186,7 @@ public final class TrainingLoop implements RunningTraining {
 
   /** Leaves the tested parameters in the network, with the last moments and counts. */
   private TrainingOutcome testInsteadOfLast(FloatArray parameters) throws IOException {
-    listener.lastStateEnds(this);
+    listener.beforeBestEpochRestored(this);
     lastValidated = null;
     FloatArray last = network.copyParameters();
     network.restoreParameters(parameters);
@@ -244,13 +244,13 @@ public final class TrainingLoop implements RunningTraining {
         job.validation().items() + job.test().items(), job.layout().target().outputs());
   }
 
-  private SplitEvaluator.Answers validationReceiver() {
+  private SplitEvaluator.OutputSink validationReceiver() {
     lastValidated = tally.epochsDone() + 1 < hyperparameters().epochs() ? null : new ArrayList<>();
     return lastValidated == null
-        ? listener::validationAnswered
+        ? listener::validationBatchDone
         : heldOutSample()
             .collectInto(lastValidated, Split.VALIDATION)
-            .and(listener::validationAnswered);
+            .and(listener::validationBatchDone);
   }
 
   /** Returns an outcome only if the training ended within the epoch. */
@@ -324,13 +324,13 @@ public final class TrainingLoop implements RunningTraining {
   /** Returns an outcome only if the training ended within the round. */
   private Optional<TrainingOutcome> trainRound() throws IOException {
     Round round = schedule.next();
-    Optional<List<LearnedBatch>> learned =
-        rounds.learn(round, schedule.following(round), this::isStoppedWithinRound);
+    Optional<List<BatchMetrics>> learned =
+        rounds.train(round, schedule.following(round), this::isStoppedWithinRound);
     if (learned.isEmpty()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
     curve.roundEnded(learned.get(), epochWatch.seconds());
-    for (LearnedBatch batch : learned.get()) {
+    for (BatchMetrics batch : learned.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {
         tally.count(batch);

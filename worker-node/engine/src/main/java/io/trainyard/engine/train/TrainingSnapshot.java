@@ -24,7 +24,7 @@ public record TrainingSnapshot(
    *
    * @param answers the held-out answers of one fold after the other
    */
-  public record Folds(List<FoldProgress> progress, FloatArray answers) {
+  public record Folds(List<FoldProgress> progress, FloatArray predictions) {
     public Folds {
       progress = List.copyOf(progress);
     }

@@ -36,7 +36,8 @@ class CheckpointFileTest {
     assertThat(read.state().progress()).isEqualTo(checkpoint.state().progress());
     assertThat(read.state().network().parameters())
         .isEqualTo(checkpoint.state().network().parameters());
-    assertThat(read.state().network().updater()).isEqualTo(checkpoint.state().network().updater());
+    assertThat(read.state().network().optimizerState())
+        .isEqualTo(checkpoint.state().network().optimizerState());
     assertThat(List.of(read.runId(), read.attempt(), read.iteration()))
         .isEqualTo(List.of("run-1", 2, 6L));
   }
@@ -128,7 +129,7 @@ class CheckpointFileTest {
   @Test
   void rejectsInfiniteNumbersWhenWriting() throws IOException {
     TrainingCheckpoint checkpoint = SampleCheckpoints.taken(ModelType.LSTM);
-    checkpoint.state().network().updater().toArray()[7] = Float.POSITIVE_INFINITY;
+    checkpoint.state().network().optimizerState().toArray()[7] = Float.POSITIVE_INFINITY;
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     assertThatThrownBy(() -> CheckpointFile.write(checkpoint, out))

@@ -181,7 +181,7 @@ class ResumeTest {
     TrainingOutcome.Finished parent = new RecordedRun().runToEnd(two, SteeringSource.none());
     TrainingOutcome.Finished child =
         new RecordedRun()
-            .runToEnd(three.continuingFrom(parent.network().state()), SteeringSource.none());
+            .runToEnd(three.continuingFrom(parent.network().copyState()), SteeringSource.none());
 
     assertThat(child.iteration()).isEqualTo(3 * PER_EPOCH);
     assertThat(hash(child)).isEqualTo(hash(uninterrupted(model, streamed).outcome()));

@@ -128,7 +128,8 @@ class ResumeWithSettingsTest {
   private static void assertSame(
       TrainingOutcome.Finished resumed, TrainingOutcome.Finished expected) {
     assertThat(ParameterHash.of(resumed.network())).isEqualTo(ParameterHash.of(expected.network()));
-    assertThat(resumed.network().state().updater()).isEqualTo(expected.network().state().updater());
+    assertThat(resumed.network().copyState().optimizerState())
+        .isEqualTo(expected.network().copyState().optimizerState());
     assertThat(resumed.epochs()).isEqualTo(expected.epochs());
     assertThat(resumed.iteration()).isEqualTo(expected.iteration());
     assertThat(resumed.best()).isEqualTo(expected.best());

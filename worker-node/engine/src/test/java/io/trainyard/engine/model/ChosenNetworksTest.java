@@ -76,7 +76,7 @@ class ChosenNetworksTest {
     learn(whole, 3, 6);
     learn(read, 3, 6);
     assertThat(ParameterHash.of(read)).isEqualTo(ParameterHash.of(whole));
-    assertThat(read.state().updater()).isEqualTo(whole.state().updater());
+    assertThat(read.copyState().optimizerState()).isEqualTo(whole.copyState().optimizerState());
   }
 
   @ParameterizedTest
@@ -90,7 +90,7 @@ class ChosenNetworksTest {
 
     MultiLayerNetwork plain = ModelSerializer.restoreMultiLayerNetwork(file.toFile(), true);
 
-    assertThat(network.parameterCount()).isEqualTo(network.layout().parameters());
+    assertThat(network.parameterCount()).isEqualTo(network.layout().parameterCount());
     assertThat(plain.getUpdater().getStateViewArray().length())
         .isEqualTo(provenance.optimizerStateSize());
     Batch batch = RandomBatches.batch(network, 3, 9);
@@ -108,7 +108,8 @@ class ChosenNetworksTest {
 
   private static void learn(Network network, int from, int to) {
     for (int i = from; i < to; i++) {
-      assertThat(network.learn(RandomBatches.batch(network, i % 3 == 2 ? 5 : 16, i))).isFinite();
+      assertThat(network.trainStep(RandomBatches.batch(network, i % 3 == 2 ? 5 : 16, i)))
+          .isFinite();
     }
   }
 

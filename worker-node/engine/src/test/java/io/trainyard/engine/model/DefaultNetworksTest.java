@@ -26,7 +26,7 @@ class DefaultNetworksTest {
   private static Network afterFiveSteps(ModelType model) {
     Network network = RandomBatches.network(model);
     for (int i = 0; i < 5; i++) {
-      network.learn(RandomBatches.batch(network, 16, i));
+      network.trainStep(RandomBatches.batch(network, 16, i));
     }
     return network;
   }

@@ -104,7 +104,7 @@ class FastPathTest {
     NetworkLayout layout = NetworkLayout.of(model, input, 3, series, settings);
     Network fast = Network.initialise(layout, settings);
 
-    assertThat(fast.parameterCount()).isEqualTo(layout.parameters());
+    assertThat(fast.parameterCount()).isEqualTo(layout.parameterCount());
     assertAlike(fast, Network.withDl4jLayers(layout, settings), 20);
   }
 
@@ -116,14 +116,14 @@ class FastPathTest {
     Hyperparameters settings = settings("{\"optimizer\":\"sgd\",\"units\":[9]}");
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings);
     Network whole = Network.initialise(layout, settings);
-    whole.learn(batchOf(items, items, whole));
-    float[] expected = whole.state().updater().toArray();
+    whole.trainStep(batchOf(items, items, whole));
+    float[] expected = whole.copyState().optimizerState().toArray();
     IntStream.range(0, expected.length).forEach(i -> expected[i] *= weight);
 
     for (Network network :
         List.of(Network.initialise(layout, settings), Network.withDl4jLayers(layout, settings))) {
-      network.learn(batchOf(items, 100, network), parts);
-      assertClose(network.state().updater().toArray(), expected, 2e-5f);
+      network.trainStep(batchOf(items, 100, network), parts);
+      assertClose(network.copyState().optimizerState().toArray(), expected, 2e-5f);
     }
   }
 
@@ -139,11 +139,14 @@ class FastPathTest {
     assertThat(fast.isFast()).isTrue();
 
     for (int items : new int[] {7, largest, 1, 12}) {
-      fast.restore(dl4j.state());
+      fast.restore(dl4j.copyState());
       Batch batch = RandomBatches.batch(fast, items, dl4j.iteration());
       assertClose(fast.predict(batch), dl4j.predict(batch), 1e-5f);
-      assertThat(fast.learn(batch)).isCloseTo(dl4j.learn(batch), within(1e-4));
-      assertClose(fast.state().updater().toArray(), dl4j.state().updater().toArray(), 2e-5f);
+      assertThat(fast.trainStep(batch)).isCloseTo(dl4j.trainStep(batch), within(1e-4));
+      assertClose(
+          fast.copyState().optimizerState().toArray(),
+          dl4j.copyState().optimizerState().toArray(),
+          2e-5f);
       // Adam divides by the size of a gradient, which magnifies the rounding of a few tiny ones.
       assertThat(meanDistance(fast.parameters(), dl4j.parameters())).isLessThan(2e-7);
       assertThat(fast.iteration()).isEqualTo(dl4j.iteration());
@@ -158,7 +161,7 @@ class FastPathTest {
     Batch batch = RandomBatches.batch(network, 5, 1);
     float[] before = network.predict(batch);
 
-    network.learn(batch);
+    network.trainStep(batch);
 
     Network copy = RandomBatches.network(model);
     copy.restoreParameters(network.copyParameters());
@@ -171,8 +174,8 @@ class FastPathTest {
     Network dl4j = Network.withDl4jLayers(fast.layout(), fast.hyperparameters());
     Batch batch = RandomBatches.batch(fast, 100, 1);
 
-    fast.learn(batch);
-    dl4j.learn(batch);
+    fast.trainStep(batch);
+    dl4j.trainStep(batch);
 
     assertThat(fast.trainingScore()).isNotNull().isEqualTo(dl4j.trainingScore());
   }
@@ -187,13 +190,13 @@ class FastPathTest {
     float[] broken = used.parameters();
     broken[40] = Float.NaN;
     used.restoreParameters(FloatArray.of(broken));
-    assertThat(used.learn(RandomBatches.batch(used, 40, 1))).isNaN();
-    used.learn(RandomBatches.batch(used, 40, 2));
-    used.restore(fresh.state());
+    assertThat(used.trainStep(RandomBatches.batch(used, 40, 1))).isNaN();
+    used.trainStep(RandomBatches.batch(used, 40, 2));
+    used.restore(fresh.copyState());
     Batch batch = RandomBatches.batch(used, 5, 3);
 
-    used.learn(batch);
-    fresh.learn(batch);
+    used.trainStep(batch);
+    fresh.trainStep(batch);
 
     assertThat(ParameterHash.of(used)).isEqualTo(ParameterHash.of(fresh));
   }
@@ -209,7 +212,7 @@ class FastPathTest {
 
     for (int step = 0; step < 300 && allocated > 2_000_000; step++) {
       long before = threads.getCurrentThreadAllocatedBytes();
-      network.learn(batch);
+      network.trainStep(batch);
       allocated = threads.getCurrentThreadAllocatedBytes() - before;
     }
 
@@ -229,7 +232,7 @@ class FastPathTest {
   void releaseFreesTheNativeMemory(ModelType model) {
     long before = Pointer.totalBytes();
     Network network = RandomBatches.network(model);
-    network.learn(RandomBatches.batch(network, 5, 1));
+    network.trainStep(RandomBatches.batch(network, 5, 1));
 
     network.release();
 

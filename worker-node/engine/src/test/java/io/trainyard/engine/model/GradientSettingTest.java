@@ -44,8 +44,8 @@ class GradientSettingTest {
     Network resumed = withDropout(model, "auto");
     Network exact = withDropout(model, "exact");
     learnTwoSlices(first, 100, 1);
-    resumed.restore(first.state());
-    exact.restore(first.state());
+    resumed.restore(first.copyState());
+    exact.restore(first.copyState());
 
     assertThat(learnTwoSlices(resumed, 3, 5))
         .isEqualTo(learnTwoSlices(first, 3, 1))
@@ -65,7 +65,7 @@ class GradientSettingTest {
     try {
       Batch batch = RandomBatches.batch(network, 150, 1);
       for (int step = 0; step < steps; step++) {
-        network.learn(batch);
+        network.trainStep(batch);
       }
       return ParameterHash.of(network);
     } finally {
@@ -79,7 +79,7 @@ class GradientSettingTest {
     try {
       Batch batch = RandomBatches.batch(network, ITEMS, 1);
       for (int step = 0; step < 160; step++) {
-        network.learn(batch);
+        network.trainStep(batch);
       }
       float[] answers = network.predict(batch);
       for (int i = 0; i < ITEMS; i++) {

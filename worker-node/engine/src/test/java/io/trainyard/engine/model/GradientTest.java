@@ -47,9 +47,9 @@ class GradientTest {
     MultiLayerNetwork exact =
         Network.withDl4jLayers(layout, settings).dl4j().convertDataType(DataType.DOUBLE);
 
-    fast.learn(batch);
+    fast.trainStep(batch);
 
-    float[] moments = fast.state().updater().toArray();
+    float[] moments = fast.copyState().optimizerState().toArray();
     DataSet data = data(layout, batch);
     SplittableRandom random = new SplittableRandom(1);
     double largest = 0;

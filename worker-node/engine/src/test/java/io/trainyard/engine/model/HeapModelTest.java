@@ -36,17 +36,16 @@ class HeapModelTest {
     PredictingModel served = ModelFile.readToServe(file);
 
     assertThat(served).isInstanceOf(HeapModel.class);
-    float[][] expected = trained.predictNumbers(items);
+    float[][] expected = trained.predict(items);
     assertThat(expected[0]).isNotEqualTo(expected[1]);
-    assertThat(served.predictNumbers(items)).isDeepEqualTo(expected);
+    assertThat(served.predict(items)).isDeepEqualTo(expected);
     List<CompletableFuture<float[]>> atOnce =
         items.stream()
             .limit(40)
             .map(
                 item ->
                     CompletableFuture.supplyAsync(
-                        () -> served.predictNumbers(List.of(item))[0],
-                        task -> new Thread(task).start()))
+                        () -> served.predict(List.of(item))[0], task -> new Thread(task).start()))
             .toList();
     assertThat(atOnce.stream().map(CompletableFuture::join).toArray(float[][]::new))
         .isDeepEqualTo(Arrays.copyOf(expected, atOnce.size()));

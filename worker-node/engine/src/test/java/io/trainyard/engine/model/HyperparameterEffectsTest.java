@@ -56,7 +56,7 @@ class HyperparameterEffectsTest {
 
   private static long changedOutputWeights(Network network, int units) {
     float[] before = network.parameters();
-    network.learn(RandomBatches.batch(network, 1, 1));
+    network.trainStep(RandomBatches.batch(network, 1, 1));
     float[] after = network.parameters();
     int first = before.length - CLASSES * (units + 1);
     long changed = 0;
@@ -117,12 +117,12 @@ class HyperparameterEffectsTest {
   void sgdLearns(ModelType model) {
     Network network = network(model, Map.of("units", List.of(16), "optimizer", "sgd"));
     Batch batch = RandomBatches.batch(network, 16, 1);
-    double first = network.learn(batch);
+    double first = network.trainStep(batch);
     for (int i = 0; i < 150; i++) {
-      network.learn(batch);
+      network.trainStep(batch);
     }
 
-    assertThat(network.learn(batch)).isLessThan(0.8 * first);
+    assertThat(network.trainStep(batch)).isLessThan(0.8 * first);
   }
 
   @Test
@@ -147,25 +147,25 @@ class HyperparameterEffectsTest {
   void classWeightsScaleTheLossOfTheirClass() {
     Network network = network(ModelType.MLP, Map.of());
     Batch batch = RandomBatches.batch(network, 1, 1);
-    double usual = network(ModelType.MLP, Map.of()).learn(batch);
+    double usual = network(ModelType.MLP, Map.of()).trainStep(batch);
     float[] weights = {1, 1, 1};
     weights[batch.classOf(0)] = 2.5f;
     network.setClassWeights(weights);
 
-    assertThat(network.learn(batch)).isCloseTo(2.5 * usual, within(1e-5));
+    assertThat(network.trainStep(batch)).isCloseTo(2.5 * usual, within(1e-5));
     assertThat(network.dl4jConfigurationJson()).doesNotContain("weights\"");
   }
 
   private static double learn(Network network, int steps) {
     double loss = 0;
     for (int i = 0; i < steps; i++) {
-      loss = network.learn(RandomBatches.batch(network, 16, i));
+      loss = network.trainStep(RandomBatches.batch(network, 16, i));
     }
     return loss;
   }
 
   private static float[] moments(Network network) {
-    return network.state().updater().toArray();
+    return network.copyState().optimizerState().toArray();
   }
 
   private static double sumOfSquares(Network network) {

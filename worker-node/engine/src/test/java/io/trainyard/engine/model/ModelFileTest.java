@@ -33,7 +33,8 @@ class ModelFileTest {
     List<byte[]> items = List.of(new byte[784], item(1), item(2));
     assertThat(TestModels.predict(read, items)).isDeepEqualTo(TestModels.predict(model, items));
     assertThat(read.provenance()).isEqualTo(model.provenance());
-    assertThat(read.network().state().updater()).isEqualTo(model.network().state().updater());
+    assertThat(read.network().copyState().optimizerState())
+        .isEqualTo(model.network().copyState().optimizerState());
   }
 
   @ParameterizedTest
@@ -47,7 +48,7 @@ class ModelFileTest {
 
     assertThat(plain.params().data().asFloat()).isEqualTo(model.network().parameters());
     assertThat(plain.getUpdater().getStateViewArray().data().asFloat())
-        .isEqualTo(model.network().state().updater().toArray());
+        .isEqualTo(model.network().copyState().optimizerState().toArray());
     assertThat(plain.getIterationCount()).isEqualTo(3);
   }
 
@@ -77,7 +78,7 @@ class ModelFileTest {
     Network network = RandomBatches.network(type);
     for (int i = 0; i < 3; i++) {
       Batch batch = RandomBatches.batch(network, 8, i);
-      network.learn(batch);
+      network.trainStep(batch);
     }
     network.epochDone();
     return new TrainedModel(List.of(network), provenance(type));

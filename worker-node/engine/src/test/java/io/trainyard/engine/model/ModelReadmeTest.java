@@ -131,7 +131,7 @@ class ModelReadmeTest {
     for (int i = 0; i < rows.size(); i++) {
       assertThat(said.get(i)).as("%s", rows.get(i)).isNotEmpty();
       assertPrediction(
-          said.get(i), model.predictNumbers(List.of(encoder.encode(rows.get(i)).numbers()))[0]);
+          said.get(i), model.predict(List.of(encoder.encode(rows.get(i)).numbers()))[0]);
     }
   }
 

@@ -18,7 +18,7 @@ class NetworkLayoutTest {
   @ParameterizedTest
   @EnumSource
   void countsTheParametersOfTheDocumentedNetworks(ModelType model) {
-    assertThat(layout(model, ItemShape.of(28, 28), 10).parameters())
+    assertThat(layout(model, ItemShape.of(28, 28), 10).parameterCount())
         .isEqualTo(model.mnistParameters());
   }
 
@@ -37,7 +37,8 @@ class NetworkLayoutTest {
   }
 
   private static long layout(ModelType model, ItemShape shape, Map<String, Object> layers) {
-    return NetworkLayout.of(model, shape, 2, new Hyperparameters(1, 1, 1, 1, layers)).parameters();
+    return NetworkLayout.of(model, shape, 2, new Hyperparameters(1, 1, 1, 1, layers))
+        .parameterCount();
   }
 
   @Test

@@ -23,9 +23,9 @@ class NetworkTest {
         NetworkLayout.of(model, ItemShape.of(13, 17, 3), 7, Hyperparameters.defaultsOf(model));
 
     assertThat(Network.initialise(odd, RandomBatches.settings(0.001, 1)).parameterCount())
-        .isEqualTo(odd.parameters());
+        .isEqualTo(odd.parameterCount());
     assertThat(RandomBatches.network(model).parameterCount())
-        .isEqualTo(RandomBatches.mnist(model).parameters());
+        .isEqualTo(RandomBatches.mnist(model).parameterCount());
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class NetworkTest {
     Network resumed =
         Network.initialise(
             RandomBatches.mnist(model), RandomBatches.settings(0.001, RandomBatches.SEED));
-    resumed.restore(interrupted.state());
+    resumed.restore(interrupted.copyState());
 
     assertThat(resumed.iteration()).isEqualTo(4);
     assertThat(hashAfter(resumed, 4, 8)).isEqualTo(whole);
@@ -66,11 +66,11 @@ class NetworkTest {
     Network fresh =
         Network.initialise(
             RandomBatches.mnist(model), RandomBatches.settings(0.01, RandomBatches.SEED));
-    fresh.restore(changed.state());
+    fresh.restore(changed.copyState());
 
     changed.setLearningRate(0.01);
 
-    assertThat(changed.state().updater()).isEqualTo(fresh.state().updater());
+    assertThat(changed.copyState().optimizerState()).isEqualTo(fresh.copyState().optimizerState());
     assertThat(hashAfter(changed, 3, 6)).isEqualTo(hashAfter(fresh, 3, 6));
     assertThat(changed.learningRate()).isEqualTo(0.01);
     assertThat(changed.dl4jConfigurationJson()).contains("0.01").doesNotContain("0.001");
@@ -81,13 +81,13 @@ class NetworkTest {
   void learningDoesNotChangeACopiedState(ModelType model) {
     Network network = RandomBatches.network(model);
     hashAfter(network, 0, 1);
-    NetworkState copy = network.state();
+    NetworkState copy = network.copyState();
     FloatArray parameters = copy.parameters().copy();
 
     hashAfter(network, 1, 2);
 
     assertThat(copy.parameters()).isEqualTo(parameters);
-    assertThat(network.state().parameters()).isNotEqualTo(parameters);
+    assertThat(network.copyState().parameters()).isNotEqualTo(parameters);
   }
 
   @ParameterizedTest
@@ -141,7 +141,7 @@ class NetworkTest {
     Network mlp = RandomBatches.network(ModelType.MLP);
     Network lstm = RandomBatches.network(ModelType.LSTM);
 
-    assertThatThrownBy(() -> mlp.restore(lstm.state()))
+    assertThatThrownBy(() -> mlp.restore(lstm.copyState()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("535818 parameters");
   }
@@ -149,7 +149,7 @@ class NetworkTest {
   private static String hashAfter(Network network, int from, int to) {
     for (int i = from; i < to; i++) {
       // Some batches are smaller, as at the end of an epoch.
-      network.learn(RandomBatches.batch(network, i % 3 == 2 ? 5 : ITEMS, i));
+      network.trainStep(RandomBatches.batch(network, i % 3 == 2 ? 5 : ITEMS, i));
     }
     return ParameterHash.of(network);
   }

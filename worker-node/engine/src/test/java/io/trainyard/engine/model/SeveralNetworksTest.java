@@ -99,7 +99,7 @@ class SeveralNetworksTest {
 
   private static Network network(int seed) {
     Network network = RandomBatches.network(ModelType.LSTM);
-    network.learn(RandomBatches.batch(network, 2, seed));
+    network.trainStep(RandomBatches.batch(network, 2, seed));
     return network;
   }
 

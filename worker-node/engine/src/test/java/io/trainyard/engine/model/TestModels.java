@@ -13,7 +13,7 @@ public final class TestModels {
 
   /** The answers for items of unsigned bytes. */
   public static float[][] predict(TrainedModel model, List<byte[]> items) {
-    return model.predictNumbers(items.stream().map(TestModels::numbers).toList());
+    return model.predict(items.stream().map(TestModels::numbers).toList());
   }
 
   public static void write(TrainedModel model, Path file) throws IOException {

@@ -43,7 +43,7 @@ class ThreadCountTest {
       Network network = Network.initialise(layout, settings);
       try {
         for (int items : new int[] {128, 7, 203, 61, 128}) {
-          network.learn(RandomBatches.batch(network, items, items));
+          network.trainStep(RandomBatches.batch(network, items, items));
         }
         float[] answers = network.predict(RandomBatches.batch(network, 150, 1));
         return ParameterHash.of(network) + Arrays.hashCode(answers);

@@ -80,7 +80,7 @@ class CalibratedExportTest {
         IntStream.range(0, lengths.length)
             .mapToObj(i -> row(colours[i][0], lengths[i][0]))
             .toList();
-    float[][] answers = table.model().predictNumbers(rows);
+    float[][] answers = table.model().predict(rows);
     OrtEnvironment runtime = OrtEnvironment.getEnvironment();
 
     boolean[] marks =
@@ -100,7 +100,7 @@ class CalibratedExportTest {
   @Test
   void theProgramPrintsTheClassOfTheThresholdAndTheMark() throws Exception {
     CalibratedModel table = tableModel();
-    float[] answer = table.model().predictNumbers(List.of(row("blue", 4)))[0];
+    float[] answer = table.model().predict(List.of(row("blue", 4)))[0];
     int unlikely = answer[1] < 0.5 ? 1 : 0;
     NoveltyDetector narrow =
         new NoveltyDetector(new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0), null);

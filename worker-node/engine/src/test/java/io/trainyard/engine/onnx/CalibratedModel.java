@@ -111,7 +111,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
                 ModelExports.kind(model.provenance(), preparation).onnx(),
                 TrainedSamples.NO_WEIGHTS)
             .toByteArray();
-    float[][] expected = model.predictNumbers(items);
+    float[][] expected = model.predict(items);
     try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);
         OrtSession.Result result = session.run(inputs)) {
       String[] labels = (String[]) result.get(0).getValue();

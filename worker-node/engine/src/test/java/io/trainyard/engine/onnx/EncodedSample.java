@@ -142,7 +142,7 @@ record EncodedSample(
   /** Trainyard's own answer. */
   float[] probabilities(WeightsSource weights) throws IOException {
     try (Embedder embedder = model.provenance().embedding().orElseThrow().open(weights)) {
-      return model.predictNumbers(List.of(embedder.embed(List.of(item))))[0];
+      return model.predict(List.of(embedder.embed(List.of(item))))[0];
     }
   }
 

@@ -77,9 +77,9 @@ class ExpectedValuesTest {
     PredictedNumber at(double power) {
       return model
           .provenance()
-          .numbers()
+          .regressionTarget()
           .prediction(
-              model.predictNumbers(List.of(new float[] {(float) power}))[0][0],
+              model.predict(List.of(new float[] {(float) power}))[0][0],
               model.provenance().rangeMargin());
     }
   }

@@ -137,7 +137,7 @@ class NumberModelTest {
   }
 
   private static PredictedNumber predict(TrainedModel model, double size) {
-    float answer = model.predictNumbers(List.of(new float[] {(float) size}))[0][0];
+    float answer = model.predict(List.of(new float[] {(float) size}))[0][0];
     return new Numbers(PRICE).prediction(answer, model.provenance().rangeMargin());
   }
 

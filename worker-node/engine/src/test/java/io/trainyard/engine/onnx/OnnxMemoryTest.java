@@ -28,7 +28,7 @@ class OnnxMemoryTest {
             10,
             null,
             new Hyperparameters(1, 16, 0.001, 7L));
-    int bytes = Math.toIntExact(provenance.layout().parameters() * Float.BYTES);
+    int bytes = Math.toIntExact(provenance.layout().parameterCount() * Float.BYTES);
     ModelParameters model =
         new ModelParameters(
             provenance,

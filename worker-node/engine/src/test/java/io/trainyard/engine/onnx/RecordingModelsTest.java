@@ -102,9 +102,9 @@ class RecordingModelsTest {
     Batch batch = network.newBatch(items.size());
     items.forEach(batch::add);
     Arrays.setAll(batch.labels(), i -> i % 2);
-    network.fitColumns(batch);
+    network.initFromData(batch);
     for (int i = 0; i < 25; i++) {
-      network.learn(batch);
+      network.trainStep(batch);
     }
     SplitData others =
         CalibratedModel.split(layout.itemShape(), inputs(provenance, recordings(40, 20, 80)));
@@ -129,7 +129,7 @@ class RecordingModelsTest {
     List<double[][]> recordings = recordings(100, 12, steps);
     List<float[]> inputs = inputs(stored.model().provenance(), recordings);
 
-    float[][] answers = stored.model().predictNumbers(inputs);
+    float[][] answers = stored.model().predict(inputs);
 
     for (int i = 0; i < answers.length; i++) {
       assertThat(answers[i][i % 2]).as("recording %d", i).isGreaterThan(0.6f);
@@ -205,8 +205,7 @@ class RecordingModelsTest {
         folder.resolve("steps.csv"),
         IntStream.range(0, 100).mapToObj(i -> recording[0][i] + "," + recording[1][i]).toList());
     TrainedModel model = model(type);
-    float[] expected =
-        model.predictNumbers(inputs(model.provenance(), List.<double[][]>of(recording)))[0];
+    float[] expected = model.predict(inputs(model.provenance(), List.<double[][]>of(recording)))[0];
 
     ExampleRuns.assertAnswer(ExampleRuns.java(folder, libraries, arguments), expected, model, 2e-3);
   }

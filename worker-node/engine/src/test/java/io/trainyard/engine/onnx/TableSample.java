@@ -159,6 +159,6 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
   /** The probabilities that the network itself gives for these rows. */
   float[][] predictions(TrainedModel model) {
     PredictionRowPreparer encoder = new PredictionRowPreparer(preparation);
-    return model.predictNumbers(rows.stream().map(row -> encoder.encode(row).numbers()).toList());
+    return model.predict(rows.stream().map(row -> encoder.encode(row).numbers()).toList());
   }
 }

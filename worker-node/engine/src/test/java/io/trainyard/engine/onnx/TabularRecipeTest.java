@@ -123,7 +123,7 @@ class TabularRecipeTest {
   }
 
   private float[] answers() {
-    float[][] answers = model.predictNumbers(List.of(NEW_ROWS));
+    float[][] answers = model.predict(List.of(NEW_ROWS));
     float[] flat = new float[answers.length];
     IntStream.range(0, flat.length).forEach(row -> flat[row] = answers[row][0]);
     return flat;
@@ -172,8 +172,8 @@ class TabularRecipeTest {
 
     assertThat(plain.output(Nd4j.create(NEW_ROWS)).toFloatVector())
         .containsExactly(answers(), within(1e-4f));
-    assertThat(ModelFile.readForPrediction(file).predictNumbers(List.of(NEW_ROWS)))
-        .isDeepEqualTo(model.predictNumbers(List.of(NEW_ROWS)));
+    assertThat(ModelFile.readForPrediction(file).predict(List.of(NEW_ROWS)))
+        .isDeepEqualTo(model.predict(List.of(NEW_ROWS)));
   }
 
   @Test

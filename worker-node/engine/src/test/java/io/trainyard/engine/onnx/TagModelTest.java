@@ -104,7 +104,7 @@ class TagModelTest {
   }
 
   private static String predict(TrainedModel model, float size) {
-    float[] answer = model.predictNumbers(List.of(new float[] {size}))[0];
+    float[] answer = model.predict(List.of(new float[] {size}))[0];
     return Tags.prediction(answer, model.provenance().labels(), model.provenance().calibration())
         .text();
   }
@@ -159,7 +159,7 @@ class TagModelTest {
         OnnxTensor size = OnnxTensor.createTensor(runtime, new double[][] {{0.1}});
         OrtSession.Result answer = session.run(Map.of("size", size))) {
       assertThat(((float[][]) answer.get(1).getValue())[0])
-          .containsExactly(model.predictNumbers(List.of(new float[] {0.1f}))[0], within(1e-4f));
+          .containsExactly(model.predict(List.of(new float[] {0.1f}))[0], within(1e-4f));
     }
   }
 

@@ -53,7 +53,7 @@ final class TrainedSamples {
       for (int item = 0; item < batch.items(); item++) {
         batch.labels()[item] = random.nextInt(classes);
       }
-      network.learn(batch);
+      network.trainStep(batch);
     }
     return new TrainedModel(
         List.of(network), provenance(type, shape, classes, preparation, hyperparameters));

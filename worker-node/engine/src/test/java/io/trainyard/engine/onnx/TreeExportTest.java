@@ -98,8 +98,7 @@ class TreeExportTest {
         IntStream.range(0, 49).mapToObj(i -> row(shops[i][0], lengths[i][0])).toList();
     OrtEnvironment runtime = OrtEnvironment.getEnvironment();
 
-    assertThat(ModelFile.readToServe(file()).predictNumbers(rows))
-        .isDeepEqualTo(model.predictNumbers(rows));
+    assertThat(ModelFile.readToServe(file()).predict(rows)).isDeepEqualTo(model.predict(rows));
     new CalibratedModel(ModelFile.readForPrediction(file()), ModelFile.readParameters(file()))
         .assertGraphAgrees(
             null,
@@ -107,7 +106,7 @@ class TreeExportTest {
             Map.of(
                 "shop", OnnxTensor.createTensor(runtime, shops),
                 "length", OnnxTensor.createTensor(runtime, lengths)));
-    assertThat(model.predictNumbers(List.of(row("b", 6)))[0][1]).isGreaterThan(0.9f);
+    assertThat(model.predict(List.of(row("b", 6)))[0][1]).isGreaterThan(0.9f);
   }
 
   @Test
@@ -133,7 +132,7 @@ class TreeExportTest {
 
     String printed = ExampleRuns.java(folder, "^(?!.*trainyard)", "model.zip", "new.csv");
 
-    ExampleRuns.assertAnswer(printed, model.predictNumbers(List.of(row("d", 3)))[0], model);
+    ExampleRuns.assertAnswer(printed, model.predict(List.of(row("d", 3)))[0], model);
   }
 
   @Test

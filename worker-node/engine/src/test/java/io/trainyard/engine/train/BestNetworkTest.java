@@ -82,7 +82,7 @@ class BestNetworkTest {
     recorder.clear();
     Hyperparameters more = new Hyperparameters(EPOCHS, 32, 0.001, 5, Map.of("patience", 3));
 
-    TrainingOutcome.Finished child = train(job(more).continuingFrom(parent.network().state()));
+    TrainingOutcome.Finished child = train(job(more).continuingFrom(parent.network().copyState()));
 
     assertThat(child.epochs()).isGreaterThanOrEqualTo(parent.epochs() + 1 + 3);
     assertThat(child.best().orElseThrow().score().value())
@@ -159,7 +159,7 @@ class BestNetworkTest {
     }
 
     @Override
-    public void lastStateEnds(RunningTraining training) {
+    public void beforeBestEpochRestored(RunningTraining training) {
       lastParameters = training.copyState().network().parameters().toArray();
     }
   }

@@ -41,7 +41,7 @@ class DivergenceTest implements TrainingListener {
     assertThat(kept.iteration()).isIn(100L, 200L);
     NetworkState best = Objects.requireNonNull(stateAfter.get(kept.iteration()));
     assertThat(kept.state().network().parameters()).isEqualTo(best.parameters());
-    assertThat(kept.state().network().updater()).isEqualTo(best.updater());
+    assertThat(kept.state().network().optimizerState()).isEqualTo(best.optimizerState());
   }
 
   /** The loss often falls back to that of guessing before it has been far above it for long. */
@@ -232,7 +232,8 @@ class DivergenceTest implements TrainingListener {
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
     lastCheckpoint = training.progress().iteration();
     if (epochEnded) {
-      stateAfter.put(training.progress().iteration(), ((TrainingLoop) training).network().state());
+      stateAfter.put(
+          training.progress().iteration(), ((TrainingLoop) training).network().copyState());
     }
   }
 }

@@ -30,7 +30,7 @@ class ExplosionDetectorTest {
     IntStream.range(0, 50).forEach(i -> earlier.add(i < 40 ? 1.2 : 20));
     ExplosionDetector later = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
 
-    later.restore(earlier.knowledge());
+    later.restore(earlier.state());
     IntStream.range(0, 20).forEach(i -> later.add(2.3));
 
     assertThat(later.hasExploded(false)).isTrue();

@@ -3,10 +3,10 @@ package io.trainyard.engine.train;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShareMetrics;
-import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -73,12 +73,12 @@ final class LocalHelpers implements HelperWorkers {
   private Result learn(Round round, int share, NetworkState start) {
     Network network = Network.initialise(job.layout(), job.hyperparameters());
     network.restore(start);
-    try (WorkerShareLearner learner =
-        new WorkerShareLearner(
+    try (BatchTrainer learner =
+        new BatchTrainer(
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
-      ShareMetrics metrics = learner.learn(round, share, () -> false).orElseThrow();
+      ShareMetrics metrics = learner.train(round, share, () -> false).orElseThrow();
       learnedShares++;
-      return new Result(new AveragedNumbers(network.state()), metrics);
+      return new Result(new AveragedNumbers(network.copyState()), metrics);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

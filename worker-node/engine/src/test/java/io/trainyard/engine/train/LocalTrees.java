@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.engine.train.blend.TreeBlend;
-import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.trees.Trees;
 import java.io.IOException;
 import java.util.List;
@@ -14,9 +14,9 @@ public final class LocalTrees {
 
   public static TrainingOutcome.Finished addTo(TrainingOutcome.Finished networks, TrainingJob job)
       throws IOException {
-    TreeLearner learner = new TreeLearner(job);
-    List<TreeLearner.Job> jobs = learner.jobs();
-    List<Trees> trees = learner.learn(jobs, () -> false).orElseThrow();
+    TreeTrainer learner = new TreeTrainer(job);
+    List<TreeTrainer.Job> jobs = learner.jobs();
+    List<Trees> trees = learner.train(jobs, () -> false).orElseThrow();
     var grown =
         IntStream.range(0, jobs.size()).boxed().collect(Collectors.toMap(jobs::get, trees::get));
     return new TreeBlend(job, networks, grown, () -> {}).finish(0);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,11 +67,11 @@ class LossCurveTest implements TrainingListener {
 
   private static List<LossCurve.Point> pointsOfRound(int iterations, double seconds, long total) {
     LossCurve curve = new LossCurve(total * 4, 4);
-    LearnedBatch batch = new LearnedBatch(4, 1, null);
+    BatchMetrics batch = new BatchMetrics(4, 1, null);
     curve.roundEnded(Collections.nCopies(iterations, batch), seconds);
     List<LossCurve.Point> taken = new ArrayList<>();
     for (int i = 1; i <= iterations; i++) {
-      curve.add(new LearnedBatch(4, 1, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5)));
+      curve.add(new BatchMetrics(4, 1, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5)));
       if (curve.isDue(i, total)) {
         LossCurve.Point point = curve.takePoint();
         taken.add(

@@ -123,8 +123,8 @@ class SteeringTest {
 
     assertThat(listener.epochs).allSatisfy(epoch -> assertThat(epoch.seconds()).isLessThan(1));
     assertThat(listener.iterations)
-        .allSatisfy(report -> assertThat(report.imagesPerSecond()).isGreaterThan(100));
-    assertThat(finished.imagesPerSecond()).isGreaterThan(100);
+        .allSatisfy(report -> assertThat(report.itemsPerSecond()).isGreaterThan(100));
+    assertThat(finished.itemsPerSecond()).isGreaterThan(100);
     assertThat(finished.phaseTimes().total()).isLessThan(1);
   }
 
@@ -152,7 +152,7 @@ class SteeringTest {
   void continuingRequiresMoreEpochs() throws IOException {
     TrainingOutcome.Finished parent = train(2);
 
-    assertThatThrownBy(() -> job(2).continuingFrom(parent.network().state()))
+    assertThatThrownBy(() -> job(2).continuingFrom(parent.network().copyState()))
         .isInstanceOf(TrainyardException.class)
         .hasMessageContaining("more than the 2");
   }

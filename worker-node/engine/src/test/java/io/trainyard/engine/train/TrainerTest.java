@@ -44,7 +44,7 @@ class TrainerTest {
             report -> {
               assertThat(report.totalIterations()).isEqualTo(16);
               assertThat(report.loss()).isFinite();
-              assertThat(report.imagesPerSecond()).isPositive();
+              assertThat(report.itemsPerSecond()).isPositive();
             });
     assertThat(listener.epochs).hasSize(2);
     assertThat(listener.epochs.get(1).validation().orElseThrow().items()).isEqualTo(60);
@@ -189,9 +189,9 @@ class TrainerTest {
   private static NetworkState spoiled(int iteration) {
     NetworkState state =
         Network.initialise(layout(ModelType.MLP), Hyperparameters.defaultsOf(ModelType.MLP))
-            .state();
+            .copyState();
     java.util.Arrays.fill(state.parameters().toArray(), Float.NaN);
-    return new NetworkState(state.parameters(), state.updater(), iteration, state.epoch());
+    return new NetworkState(state.parameters(), state.optimizerState(), iteration, state.epoch());
   }
 
   private static String hash(TrainingOutcome outcome) {

@@ -82,7 +82,7 @@ class TunedTrainingIT {
     try (TunableEncoder encoder = open(TunedTrainingIT::item)) {
       TrainingJob job =
           TrainingJob.of(RUN.layout(), SETTINGS, positions(16), positions(2), positions(2))
-              .withNetworks(Network.behind(encoder));
+              .withNetworks(Network.fineTuning(encoder));
       FloatArray start =
           encoder.initialParameters(Network.initialise(RUN.layout(), SETTINGS).parameters(), 1);
       List<byte[]> checkpoints = new ArrayList<>();
@@ -121,13 +121,13 @@ class TunedTrainingIT {
         new Hyperparameters(1, 4, 0.01, seed, SETTINGS.additional())
             .with(HyperparameterCatalog.GRADIENT, gradient);
     try (TunableEncoder encoder = open(at -> SampleItems.row("good"))) {
-      Network network = Network.behind(encoder).create(RUN.layout(), settings);
+      Network network = Network.fineTuning(encoder).create(RUN.layout(), settings);
       network.restoreParameters(
           encoder.initialParameters(Network.initialise(RUN.layout(), SETTINGS).parameters(), 1));
       Batch batch = network.newBatch(1);
       batch.add(new byte[1]);
       for (int step = 0; step < 20; step++) {
-        network.learn(batch);
+        network.trainStep(batch);
       }
       return network.copyParameters();
     }
@@ -181,10 +181,7 @@ class TunedTrainingIT {
 
   private void assertAnswers(PredictingModel model, HeldOutAnswer expected) throws IOException {
     try (Embedder embedder = RUN.embedding().orElseThrow().open(weights.with(model.adapters()))) {
-      assertThat(
-              model
-                  .predictNumbers(List.of(embedder.embed(List.of(item((int) expected.index())))))[
-                  0])
+      assertThat(model.predict(List.of(embedder.embed(List.of(item((int) expected.index())))))[0])
           .containsExactly(expected.answer(), within(1e-5f));
     }
   }

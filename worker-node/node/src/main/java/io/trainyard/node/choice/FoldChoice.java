@@ -15,7 +15,7 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import java.util.List;
 
 /** Decides whether a run on a dataset gets folds, and checks those that a user asks for. */
@@ -57,8 +57,7 @@ public record FoldChoice(TrainingData data) {
 
   /** The folds that suit a dataset and a quick network; 1 for none. */
   public static long usual(DatasetManifest manifest, NetworkLayout layout) {
-    long folds =
-        Math.min(USUAL_FOLDS, Math.min(manifest.maxFolds(), FoldLearner.mostFolds(layout)));
+    long folds = Math.min(USUAL_FOLDS, Math.min(manifest.maxFolds(), FoldTrainer.maxFolds(layout)));
     return isLarge(manifest) || manifest.items() * layout.itemShape().size() > MAX_NUMBERS
         ? 1
         : Math.max(1, folds);
@@ -102,6 +101,6 @@ public record FoldChoice(TrainingData data) {
           HyperparameterCatalog.FOLDS.key(),
           CodedReason.of(ReasonCode.FOLDS_NEED_ITEMS, groups));
     }
-    FoldLearner.checkFits(data.layout(spec.model(), spec.hyperparameters()), folds);
+    FoldTrainer.checkFits(data.layout(spec.model(), spec.hyperparameters()), folds);
   }
 }

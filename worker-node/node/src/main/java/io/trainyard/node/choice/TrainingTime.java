@@ -126,9 +126,8 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses =
-        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
-    double updates = (double) layout.parameters() / settings.batchSize();
+    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+    double updates = (double) layout.parameterCount() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
   }
 }

@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.AdaptiveWorkers;
 import io.trainyard.engine.train.parallel.OwnerSpeed;
@@ -117,7 +117,7 @@ public final class AdaptiveHelpers implements AdaptiveWorkers, AutoCloseable {
   }
 
   @Override
-  public Division divide(Upcoming next, LearningNetwork network) {
+  public Division divide(Upcoming next, TrainableNetwork network) {
     if (roster.all().isEmpty() || connection.isPaused() || speed.needsProbe(next.busyNanos() > 0)) {
       return Division.ALONE;
     }

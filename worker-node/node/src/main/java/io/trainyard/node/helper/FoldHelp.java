@@ -1,8 +1,8 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.folds.FoldJob;
-import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -25,13 +25,13 @@ public final class FoldHelp implements SharedJobs {
   private static final long STEP_NANOS = Duration.ofMillis(100).toNanos();
 
   private final FoldStore store;
-  private final Function<Runnable, FoldLearner> loader;
+  private final Function<Runnable, FoldTrainer> loader;
   private final LongSupplier nanoTime;
   private final Map<String, FoldJob> fetched = new ConcurrentHashMap<>();
-  private @Nullable FoldLearner learner;
+  private @Nullable FoldTrainer learner;
 
   /** The loader loads the dataset, and meanwhile calls the step that it is given. */
-  public FoldHelp(JobBoard board, Function<Runnable, FoldLearner> loader, LongSupplier nanoTime) {
+  public FoldHelp(JobBoard board, Function<Runnable, FoldTrainer> loader, LongSupplier nanoTime) {
     this.store = board.foldStore();
     this.loader = loader;
     this.nanoTime = nanoTime;
@@ -85,13 +85,13 @@ public final class FoldHelp implements SharedJobs {
 
   /** Does jobs, and calls the step a few times a second. Returns empty if stopped. */
   static Optional<List<FoldResult>> learn(
-      FoldLearner learner,
+      FoldTrainer learner,
       List<FoldJob> jobs,
       BooleanSupplier stopped,
       Runnable step,
       LongSupplier nanoTime) {
     try {
-      return learner.learn(jobs, stepping(stopped, step, nanoTime));
+      return learner.train(jobs, stepping(stopped, step, nanoTime));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

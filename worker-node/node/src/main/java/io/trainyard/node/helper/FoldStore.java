@@ -3,10 +3,10 @@ package io.trainyard.node.helper;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.folds.FoldJob;
-import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldProgress;
 import io.trainyard.engine.train.folds.FoldResult;
 import io.trainyard.engine.train.folds.FoldState;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +79,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   }
 
   private static Stream<String> keysOf(String key) {
-    int longest = (int) FoldLearner.MAX_PARAMETERS;
+    int longest = (int) FoldTrainer.MAX_PARAMETERS;
     Stream<String> pieces =
         IntStream.range(0, ARRAYS)
             .boxed()
@@ -92,7 +92,11 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
       return null;
     }
     List<FloatArray> arrays =
-        List.of(state.parameters(), state.moments(), state.best(), state.answers());
+        List.of(
+            state.parameters(),
+            state.optimizerState(),
+            state.bestParameters(),
+            state.predictions());
     for (int i = 0; i < ARRAYS; i++) {
       array(key, i, arrays.get(i).length()).store(exchange, arrays.get(i)::get);
     }

@@ -1,11 +1,11 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.PhaseTimer;
-import io.trainyard.engine.train.parallel.ShareLearner;
-import io.trainyard.engine.train.parallel.WorkerShareLearner;
+import io.trainyard.engine.train.parallel.BatchTrainer;
+import io.trainyard.engine.train.parallel.ShardTrainer;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * @param release frees their memory
  */
 public record HelperTraining(
-    LearningNetwork network, ShareLearner learner, Answerer answerer, Runnable release) {
+    TrainableNetwork network, ShardTrainer learner, Answerer answerer, Runnable release) {
   /** Answers items with the network as it is. */
   @FunctionalInterface
   public interface Answerer {
@@ -42,12 +42,12 @@ public record HelperTraining(
   private static HelperTraining of(
       HelperDatasetInfo data, Hyperparameters settings, LongSupplier nanoTime) {
     Network network = data.networks().create(data.layout(), settings);
-    WorkerShareLearner learner =
-        new WorkerShareLearner(network, data.training(), settings, new PhaseTimer(nanoTime));
+    BatchTrainer learner =
+        new BatchTrainer(network, data.training(), settings, new PhaseTimer(nanoTime));
     return new HelperTraining(
         network,
         learner,
-        data.answerer().map(own -> own.apply(network)).orElse(learner::answer),
+        data.answerer().map(own -> own.apply(network)).orElse(learner::predict),
         () -> {
           learner.close();
           network.release();

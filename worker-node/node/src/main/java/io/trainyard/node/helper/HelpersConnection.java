@@ -37,7 +37,7 @@ final class HelpersConnection {
     deleteArrays();
     resultLength = new AveragedNumbers(network).length();
     store(keys.parameters(round, network.parameters().length()), network.parameters());
-    store(keys.moments(round, network.updater().length()), network.updater());
+    store(keys.moments(round, network.optimizerState().length()), network.optimizerState());
     for (int share = 1; share <= results; share++) {
       stored.add(keys.result(round, share, resultLength));
     }

@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ public final class JobBoard {
   }
 
   /** The name under which a job is posted, claimed and stored. */
-  String nameOf(TreeLearner.Job job) {
+  String nameOf(TreeTrainer.Job job) {
     return keys.foldJob(job.name());
   }
 

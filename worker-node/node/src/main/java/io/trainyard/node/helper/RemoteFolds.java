@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.train.folds.FoldJob;
-import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.node.helper.ledger.FoldContributions;
 import io.trainyard.node.helper.ledger.WorkLedger;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 /** Shares the jobs of an attempt's folds with free workers. For the training thread. */
 public final class RemoteFolds implements FoldWorkers {
   private final FoldStore store;
-  private final FoldLearner learner;
+  private final FoldTrainer learner;
   private final JobOwner owner;
   private final FoldContributions contributions;
   private final Consumer<RunWorkers> onMeasured;
@@ -37,7 +37,7 @@ public final class RemoteFolds implements FoldWorkers {
    */
   public RemoteFolds(
       JobBoard board,
-      FoldLearner learner,
+      FoldTrainer learner,
       WorkLedger ledger,
       Consumer<RunWorkers> onMeasured,
       LongSupplier nanoTime) {

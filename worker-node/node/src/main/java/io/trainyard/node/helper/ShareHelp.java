@@ -1,8 +1,8 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.parallel.AveragedNumbers;
 import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.engine.train.parallel.ShareMetrics;
@@ -45,7 +45,7 @@ final class ShareHelp {
     if (!fetchStart(job, training.network())) {
       return;
     }
-    Optional<ShareMetrics> metrics = training.learner().learn(job.round(), job.share(), stopped);
+    Optional<ShareMetrics> metrics = training.learner().train(job.round(), job.share(), stopped);
     if (metrics.isPresent()) {
       storeResult(job, training.network().liveState());
       exchange.push(
@@ -74,7 +74,7 @@ final class ShareHelp {
     long from = nanoTime.getAsLong();
     training
         .learner()
-        .learn(job.round(), job.share(), stopped)
+        .train(job.round(), job.share(), stopped)
         .ifPresent(metrics -> sendChange(start, metrics, nanoTime.getAsLong() - from));
   }
 
@@ -106,9 +106,9 @@ final class ShareHelp {
   private void startAfresh(long number) {
     NetworkState live = training.network().liveState();
     live.parameters().clear();
-    live.updater().clear();
+    live.optimizerState().clear();
     // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
-    training.network().restore(new NetworkState(live.parameters(), live.updater(), 1, 0));
+    training.network().restore(new NetworkState(live.parameters(), live.optimizerState(), 1, 0));
     if (replica == null) {
       replica = FloatArray.allocate(live.parameters().length());
     }
@@ -120,10 +120,10 @@ final class ShareHelp {
    * Returns false if the round is over, or Redis has evicted a part of its network. The network is
    * then a mixture until the next round replaces it.
    */
-  private boolean fetchStart(HelperMessage.Learn job, LearningNetwork network) {
+  private boolean fetchStart(HelperMessage.Learn job, TrainableNetwork network) {
     NetworkState live = network.liveState();
     FloatArray parameters = live.parameters();
-    FloatArray moments = live.updater();
+    FloatArray moments = live.optimizerState();
     boolean complete =
         keys.parameters(job.number(), parameters.length()).fetch(exchange, parameters::put)
             && keys.moments(job.number(), moments.length()).fetch(exchange, moments::put);
@@ -136,7 +136,7 @@ final class ShareHelp {
 
   private void storeResult(HelperMessage.Learn job, NetworkState learned) {
     int parameters = learned.parameters().length();
-    int moments = learned.updater().length();
+    int moments = learned.optimizerState().length();
     AveragedNumbers result = new AveragedNumbers(learned);
     if ((long) result.length() * job.round().shares() + moments > StoredArray.MAX_FLOATS) {
       // Redis has no room for both. A helper that has not read the start by now is late anyway.

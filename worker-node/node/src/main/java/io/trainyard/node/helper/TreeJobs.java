@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.trees.Trees;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
@@ -21,15 +21,15 @@ public final class TreeJobs implements SharedJobs {
   private static final String WORKER = ":worker";
 
   private final JobBoard board;
-  private final Function<Runnable, TreeLearner> loader;
+  private final Function<Runnable, TreeTrainer> loader;
   private final LongSupplier nanoTime;
-  private final Map<String, TreeLearner.Job> jobs = new LinkedHashMap<>();
-  private final Map<TreeLearner.Job, Trees> grown = new HashMap<>();
-  private @Nullable TreeLearner learner;
+  private final Map<String, TreeTrainer.Job> jobs = new LinkedHashMap<>();
+  private final Map<TreeTrainer.Job, Trees> grown = new HashMap<>();
+  private @Nullable TreeTrainer learner;
   private @Nullable JobOwner owner;
 
   /** The loader loads the dataset, and meanwhile calls the step that it is given. */
-  public TreeJobs(JobBoard board, Function<Runnable, TreeLearner> loader, LongSupplier nanoTime) {
+  public TreeJobs(JobBoard board, Function<Runnable, TreeTrainer> loader, LongSupplier nanoTime) {
     this.board = board;
     this.loader = loader;
     this.nanoTime = nanoTime;
@@ -41,7 +41,7 @@ public final class TreeJobs implements SharedJobs {
   }
 
   /** For the owner: gets all jobs done, unless the listener throws. */
-  public Map<TreeLearner.Job, Trees> finish(JobOwner.Listener listener, WorkLedger ledger) {
+  public Map<TreeTrainer.Job, Trees> finish(JobOwner.Listener listener, WorkLedger ledger) {
     JobOwner finishing = owner(listener, ledger);
     try {
       finishing.finish(missing());
@@ -108,7 +108,7 @@ public final class TreeJobs implements SharedJobs {
     try {
       List<Trees> results =
           Objects.requireNonNull(learner)
-              .learn(
+              .train(
                   names.stream().map(jobs::get).toList(),
                   FoldHelp.stepping(() -> false, step, nanoTime))
               .orElseThrow(HelpStoppedException::new);

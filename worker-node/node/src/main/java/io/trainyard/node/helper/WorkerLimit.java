@@ -33,14 +33,14 @@ public record WorkerLimit(int most, boolean fixed) {
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.
-    long room = 1 + StoredArray.MAX_FLOATS / AveragedNumbers.most(job.layout().parameters());
+    long room = 1 + StoredArray.MAX_FLOATS / AveragedNumbers.most(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (wanted != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
       long largest = Math.min(batchSize, job.training().items());
       return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
     }
-    long replicas = MAX_REPLICATED_PARAMETERS / job.layout().parameters();
+    long replicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
     return isShort(job)
         ? ONE
         : new WorkerLimit(
@@ -52,7 +52,7 @@ public record WorkerLimit(int most, boolean fixed) {
 
   private static boolean isShort(TrainingJob job) {
     double work =
-        (double) job.layout().parameters()
+        (double) job.layout().parameterCount()
             * job.training().items()
             * job.hyperparameters().epochs();
     return job.iterationsPerEpoch() < MIN_ITERATIONS

@@ -101,7 +101,7 @@ record RecoveredModel(
     return new RunResult(
         blob.id(),
         blob.rawBytes(),
-        provenance.layout().parameters(),
+        provenance.layout().parameterCount(),
         provenance.epochs(),
         provenance.iterations(),
         /* trainLoss= */ 0,

@@ -140,7 +140,7 @@ final class RunImportValidator {
       RunResult result = view.result();
       boolean fits =
           provenance.model() == view.model()
-              && (result == null || result.parameters() == provenance.layout().parameters());
+              && (result == null || result.parameters() == provenance.layout().parameterCount());
       require(fits, "has a run with the model of another one");
     } catch (InvalidExportException e) {
       throw e;

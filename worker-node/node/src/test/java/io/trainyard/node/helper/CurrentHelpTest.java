@@ -11,7 +11,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.PhaseTimer;
-import io.trainyard.engine.train.parallel.WorkerShareLearner;
+import io.trainyard.engine.train.parallel.BatchTrainer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,9 +81,9 @@ class CurrentHelpTest {
     Network network =
         Network.initialise(
             NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings), settings);
-    WorkerShareLearner learner =
-        new WorkerShareLearner(network, HelperIT.items(8, 1), settings, new PhaseTimer(clock::get));
-    return new HelperTraining(network, learner, learner::answer, network::release);
+    BatchTrainer learner =
+        new BatchTrainer(network, HelperIT.items(8, 1), settings, new PhaseTimer(clock::get));
+    return new HelperTraining(network, learner, learner::predict, network::release);
   }
 
   private HelperSession failing(ErrorCode failure) {

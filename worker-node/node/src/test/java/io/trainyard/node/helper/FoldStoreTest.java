@@ -18,8 +18,8 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.folds.FoldJob;
-import io.trainyard.engine.train.folds.FoldLearner;
 import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,8 +42,8 @@ class FoldStoreTest {
   @ValueSource(ints = {8, 700})
   void jobsAndResultsArriveAsTheyWereSentAndLeaveNothingBehind(int units) throws IOException {
     TrainingJob training = training(units);
-    FoldLearner learner = learner(training);
-    List<String> direct = train(training, learner, FoldWorkers.only(learner));
+    FoldTrainer learner = learner(training);
+    List<String> direct = train(training, learner, FoldWorkers.local(learner));
 
     List<String> exchanged =
         train(
@@ -53,7 +53,7 @@ class FoldStoreTest {
               String name = store.nameOf(open.get(0));
               store.putJob(open.get(0));
               FoldJob job = store.job(name).orElseThrow();
-              store.putResult(name, learner.learn(List.of(job), stopped).orElseThrow().get(0));
+              store.putResult(name, learner.train(List.of(job), stopped).orElseThrow().get(0));
               assertThat(job).isEqualTo(open.get(0));
               assertThat(store.workerOf(name)).contains("helper");
               Optional<FoldResult> result = store.result(name);
@@ -70,7 +70,7 @@ class FoldStoreTest {
     FoldJob job = new FoldJob(0, new FoldJob.Segment(0, 4, 3, 0.01), null);
     String name = store.nameOf(job);
     store.putResult(
-        name, learner(training(8)).learn(List.of(job), () -> false).orElseThrow().get(0));
+        name, learner(training(8)).train(List.of(job), () -> false).orElseThrow().get(0));
     Map<String, byte[]> parts = Map.copyOf(exchange.values);
 
     assertThat(store.result(name)).isPresent();
@@ -82,11 +82,11 @@ class FoldStoreTest {
     }
   }
 
-  private static FoldLearner learner(TrainingJob training) {
-    return new FoldLearner(training, "helper", System::nanoTime);
+  private static FoldTrainer learner(TrainingJob training) {
+    return new FoldTrainer(training, "helper", System::nanoTime);
   }
 
-  private static List<String> train(TrainingJob training, FoldLearner learner, FoldWorkers workers)
+  private static List<String> train(TrainingJob training, FoldTrainer learner, FoldWorkers workers)
       throws IOException {
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)

@@ -127,7 +127,8 @@ class RemoteHelpersTest {
   private void answer(long round, int share, float parameter) {
     AveragedNumbers result =
         new AveragedNumbers(
-            new NetworkState(FloatArray.of(new float[] {parameter, 0}), NETWORK.updater(), 0, 0));
+            new NetworkState(
+                FloatArray.of(new float[] {parameter, 0}), NETWORK.optimizerState(), 0, 0));
     KEYS.result(round, share, result.length()).store(exchange, result::get);
     tell(
         new HelperMessage.Learned("worker-2", round, share, ShareMetrics.ofLosses(new double[10])));

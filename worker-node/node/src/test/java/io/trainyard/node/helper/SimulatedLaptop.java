@@ -6,8 +6,8 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.QuantizedChange;
-import io.trainyard.engine.train.parallel.WorkerShareLearner;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,12 +43,11 @@ final class SimulatedLaptop implements WorkerExchange {
         new Timed(
             job.training(), count -> local.clock.addAndGet((long) (count * slowness * ITEM_NANOS)));
     Network network = Network.initialise(job.layout(), job.hyperparameters());
-    WorkerShareLearner learner =
-        new WorkerShareLearner(
-            network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
+    BatchTrainer learner =
+        new BatchTrainer(network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
     help =
         new ShareHelp(
-            new HelperTraining(network, learner, learner::answer, () -> {}),
+            new HelperTraining(network, learner, learner::predict, () -> {}),
             "laptop",
             local,
             KEYS,

@@ -13,7 +13,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.trees.Trees;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.redis.RedisExchange;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 class TreeJobsIT {
   private final ExchangeKeys keys = new ExchangeKeys(UUID.randomUUID().toString(), 1);
-  private final TreeLearner learner = new TreeLearner(job());
+  private final TreeTrainer learner = new TreeTrainer(job());
   private final List<String> workers = new ArrayList<>();
 
   /** Each reading is a second later, so each tree is followed by a step. */
@@ -62,19 +62,19 @@ class TreeJobsIT {
 
   @Test
   void theOwnerTakesTheTreesOfAHelperAndGrowsTheRest() throws IOException {
-    TreeLearner.Job first = learner.jobs().get(0);
+    TreeTrainer.Job first = learner.jobs().get(0);
     TreeJobs helper = jobs("worker-2", System::nanoTime);
     helper.prepare(() -> {});
     helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
 
-    Map<TreeLearner.Job, Trees> grown =
+    Map<TreeTrainer.Job, Trees> grown =
         jobs("worker-1", System::nanoTime).finish(listener(() -> {}), ledger);
 
     assertThat(workers).containsExactlyInAnyOrder("worker-2", "worker-1", "worker-1", "worker-1");
     assertThat(grown).containsOnlyKeys(learner.jobs());
     assertThat(board("worker-2").posted()).isEmpty();
     assertThat(Objects.requireNonNull(grown.get(first)).bytes())
-        .isEqualTo(learner.learn(List.of(first), () -> false).orElseThrow().get(0).bytes());
+        .isEqualTo(learner.train(List.of(first), () -> false).orElseThrow().get(0).bytes());
   }
 
   @Test

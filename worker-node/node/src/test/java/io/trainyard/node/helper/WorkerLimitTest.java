@@ -43,7 +43,7 @@ class WorkerLimitTest {
   void theLargestNetworksHaveAsManyWorkersAsRedisHasRoomFor() {
     TrainingJob large = job(48_000, 128, 60_000);
 
-    assertThat(large.layout().parameters())
+    assertThat(large.layout().parameterCount())
         .isBetween(25_000_001L, NetworkLayout.MAX_TRAINABLE_PARAMETERS);
     assertThat(WorkerLimit.of(8, large)).isEqualTo(new WorkerLimit(4, true));
     assertThat(WorkerLimit.of(null, large)).isEqualTo(new WorkerLimit(3, false));

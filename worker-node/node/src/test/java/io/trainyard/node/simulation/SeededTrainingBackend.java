@@ -84,7 +84,7 @@ final class SeededTrainingBackend implements TrainingBackend {
     VirtualNetwork network = new VirtualNetwork();
     return new HelperTraining(
         network,
-        new VirtualShareLearner(network, this::computeForOther),
+        new VirtualShardTrainer(network, this::computeForOther),
         (first, count) -> {
           throw new AssertionError("only adaptive helpers answer items");
         },

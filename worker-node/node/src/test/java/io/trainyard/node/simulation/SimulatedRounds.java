@@ -5,8 +5,8 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.LocalSgdLearner;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.RoundTrainer;
 import io.trainyard.engine.train.parallel.ShareMetrics;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class SimulatedRounds {
 
   private final VirtualNetwork network = new VirtualNetwork();
   private final HelperWorkers helpers;
-  private final LocalSgdLearner learner;
+  private final RoundTrainer learner;
 
   /**
    * @param compute lets the time for an iteration of a round pass
@@ -33,9 +33,9 @@ final class SimulatedRounds {
   SimulatedRounds(HelperWorkers helpers, Consumer<Round> compute, LongSupplier nanoTime) {
     this.helpers = helpers;
     this.learner =
-        new LocalSgdLearner(
+        new RoundTrainer(
             network,
-            new VirtualShareLearner(network, compute),
+            new VirtualShardTrainer(network, compute),
             helpers,
             new PhaseTimer(nanoTime),
             nanoTime);
@@ -61,7 +61,7 @@ final class SimulatedRounds {
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner
-          .learn(round, Collections.emptyIterator(), stopped)
+          .train(round, Collections.emptyIterator(), stopped)
           .map(learned -> from.learned(network, learned.size(), workers.changes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,15 +1,15 @@
 package io.trainyard.node.simulation;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.parallel.Round;
 
 /**
  * A network of three numbers, which are different after each different way of learning. They have
  * 20 bits, so that floats and the sums of several of them are exact.
  */
-final class VirtualNetwork implements LearningNetwork {
+final class VirtualNetwork implements TrainableNetwork {
   private static final int BITS = 20;
   private static final int MASK = (1 << BITS) - 1;
 
@@ -50,7 +50,7 @@ final class VirtualNetwork implements LearningNetwork {
   }
 
   @Override
-  public NetworkState state() {
+  public NetworkState copyState() {
     return new NetworkState(
         FloatArray.of(new float[] {first, second}),
         FloatArray.of(new float[] {moment}),
@@ -60,7 +60,7 @@ final class VirtualNetwork implements LearningNetwork {
 
   @Override
   public NetworkState liveState() {
-    return state();
+    return copyState();
   }
 
   @Override
@@ -68,8 +68,8 @@ final class VirtualNetwork implements LearningNetwork {
     float[] parameters = state.parameters().toArray();
     first = (int) parameters[0];
     second = (int) parameters[1];
-    if (state.updater().length() > 0) {
-      moment = (int) state.updater().toArray()[0];
+    if (state.optimizerState().length() > 0) {
+      moment = (int) state.optimizerState().toArray()[0];
     }
     iteration = state.iteration();
     epoch = state.epoch();

@@ -97,7 +97,7 @@ final class TwoClusters {
     long parameters =
         NetworkLayout.of(
                 ModelType.MLP, ItemShape.of(4, 4), 3, Hyperparameters.defaultsOf(ModelType.MLP))
-            .parameters();
+            .parameterCount();
     return new RunResult(
         modelId,
         bytes,

@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 
 /**
  * Joins grown trees with the networks of a finished training, and answers the held-out items again.
- * The {@link MemberChoice} of a fold rests on the items of the other folds, and that of a single
+ * The {@link BlendWeights} of a fold rests on the items of the other folds, and that of a single
  * network on the validation items, so the verdict is never measured on the items that chose.
  *
  * @param step called after each batch; it may throw to stop
@@ -39,7 +39,7 @@ import java.util.stream.LongStream;
 public record TreeBlend(
     TrainingJob job,
     TrainingOutcome.Finished networks,
-    Map<TreeLearner.Job, Trees> grown,
+    Map<TreeTrainer.Job, Trees> grown,
     Runnable step) {
   private static final int BATCH = 256;
 
@@ -48,18 +48,19 @@ public record TreeBlend(
 
   /** Takes the seconds in which the trees grew. */
   public TrainingOutcome.Finished finish(double seconds) throws IOException {
-    List<MemberAnswers> unlearned = new ArrayList<>();
+    List<MemberPredictions> unlearned = new ArrayList<>();
     for (Split split : Split.values()) {
-      if (!job.isApart(split)) {
+      if (!job.isUnseenByAllNetworks(split)) {
         unlearned.addAll(answerAgain(split));
       }
     }
-    List<MemberChoice> choices =
+    List<BlendWeights> choices =
         ComputeThreads.shared().map(folds(), fold -> choice(fold, unlearned));
     List<HeldOutAnswer> pooled =
         unlearned.stream().map(item -> item.mixed(choices.get(item.ofNetwork().fold()))).toList();
     List<HeldOutAnswer> all = new ArrayList<>();
-    EvaluationResult test = job.learnsTest() ? job.testOfFolds(pooled) : testApart(choices, all);
+    EvaluationResult test =
+        job.trainsOnTestSplit() ? job.testOfFolds(pooled) : testApart(choices, all);
     all.addAll(pooled);
     return networks.withTrees(
         IntStream.range(0, folds()).mapToObj(fold -> chosen(fold, choices.get(fold))).toList(),
@@ -69,9 +70,9 @@ public record TreeBlend(
         seconds);
   }
 
-  private List<MemberAnswers> answerAgain(Split split) throws IOException {
+  private List<MemberPredictions> answerAgain(Split split) throws IOException {
     Map<Long, HeldOutAnswer> held = heldOut(split);
-    List<MemberAnswers> answers = new ArrayList<>();
+    List<MemberPredictions> answers = new ArrayList<>();
     if (!held.isEmpty()) {
       scan(
           split,
@@ -84,13 +85,13 @@ public record TreeBlend(
                           .toList(),
                       first,
                       batch,
-                      fold -> MemberAnswers.STAGES - 1)));
+                      fold -> MemberPredictions.STAGES - 1)));
     }
     return answers;
   }
 
   /** Adds the answers for those items to a list that the networks have kept theirs for. */
-  private EvaluationResult testApart(List<MemberChoice> choices, List<HeldOutAnswer> kept)
+  private EvaluationResult testApart(List<BlendWeights> choices, List<HeldOutAnswer> kept)
       throws IOException {
     Map<Long, HeldOutAnswer> sampled = heldOut(Split.TEST);
     Evaluator evaluator = target().newEvaluator();
@@ -106,7 +107,7 @@ public record TreeBlend(
     return evaluator.result();
   }
 
-  private List<HeldOutAnswer> ofAllFolds(List<MemberChoice> choices, long first, Batch batch)
+  private List<HeldOutAnswer> ofAllFolds(List<BlendWeights> choices, long first, Batch batch)
       throws IOException {
     int outputs = target().outputs();
     List<HeldOutAnswer> ofNetworks = new ArrayList<>();
@@ -126,27 +127,27 @@ public record TreeBlend(
         .toList();
   }
 
-  private MemberChoice choice(int fold, List<MemberAnswers> unlearned) {
+  private BlendWeights choice(int fold, List<MemberPredictions> unlearned) {
     boolean single = folds() == 1;
-    return MemberChoice.of(
+    return BlendWeights.of(
         unlearned.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
         target(),
         ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
   }
 
-  private AddedTrees chosen(int fold, MemberChoice choice) {
+  private AddedTrees chosen(int fold, BlendWeights choice) {
     Trees boosted = trees(fold, TreeKind.BOOSTED);
     Trees forest = trees(fold, TreeKind.FOREST);
     return new AddedTrees(
         Map.of(
             TreeKind.BOOSTED,
-            boosted.first(MemberAnswers.counts(boosted)[choice.stage()], choice.boosted()),
+            boosted.first(MemberPredictions.counts(boosted)[choice.stage()], choice.boosted()),
             TreeKind.FOREST,
             forest.first(forest.count(), choice.forest())));
   }
 
   /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
-  private List<MemberAnswers> of(
+  private List<MemberPredictions> of(
       List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage)
       throws IOException {
     Map<Long, List<HeldOutAnswer>> byPiece =
@@ -165,7 +166,7 @@ public record TreeBlend(
         .toList();
   }
 
-  private List<MemberAnswers> ofOneFold(
+  private List<MemberPredictions> ofOneFold(
       List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage) {
     int fold = held.get(0).fold();
     int size = job.layout().itemShape().size();
@@ -173,13 +174,13 @@ public record TreeBlend(
         held.stream().mapToInt(answer -> (int) (answer.index() - first) * size).toArray();
     Trees boosted = trees(fold, TreeKind.BOOSTED);
     Trees forest = trees(fold, TreeKind.FOREST);
-    int[] counts = Arrays.copyOf(MemberAnswers.counts(boosted), lastStage.applyAsInt(fold) + 1);
+    int[] counts = Arrays.copyOf(MemberPredictions.counts(boosted), lastStage.applyAsInt(fold) + 1);
     List<float[][]> ofBoosted = boosted.answers(batch.features(), starts, counts);
     List<float[][]> ofForest = forest.answers(batch.features(), starts, new int[] {forest.count()});
     return IntStream.range(0, starts.length)
         .mapToObj(
             i ->
-                new MemberAnswers(
+                new MemberPredictions(
                     held.get(i),
                     target().perfectAnswer(held.get(i).label()[0]),
                     ofBoosted.get(i),
@@ -210,7 +211,7 @@ public record TreeBlend(
   }
 
   private Trees trees(int fold, TreeKind kind) {
-    return Objects.requireNonNull(grown.get(new TreeLearner.Job(fold, kind)));
+    return Objects.requireNonNull(grown.get(new TreeTrainer.Job(fold, kind)));
   }
 
   private int folds() {

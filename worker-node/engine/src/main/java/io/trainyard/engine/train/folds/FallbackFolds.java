@@ -4,11 +4,11 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.ExplosionDetector;
+import io.trainyard.engine.train.ProgressTracker;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
-import io.trainyard.engine.train.TrainingTally;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +35,15 @@ final class FallbackFolds {
     Score now = validation.map(EvaluationResult::score).orElse(null);
     boolean better = score == null || (now != null && now.isBetterThan(score));
     if (better && !ExplosionDetector.isFarAbove(guessingLoss, loss)) {
-      parameters = folds.stream().map(FoldState::kept).toList();
-      moments = folds.stream().mapToInt(fold -> fold.moments().length()).sum();
+      parameters = folds.stream().map(FoldState::modelParameters).toList();
+      moments = folds.stream().mapToInt(fold -> fold.optimizerState().length()).sum();
       score = now;
       iteration = run.iteration();
     }
   }
 
   /** A copy without the optimizer's moments, which would need twice the memory. */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(TrainingTally tally, long at, double loss) {
+  Optional<TrainingOutcome.KeptNetwork> asStateAfter(ProgressTracker tally, long at, double loss) {
     if (parameters.isEmpty()) {
       return Optional.empty();
     }

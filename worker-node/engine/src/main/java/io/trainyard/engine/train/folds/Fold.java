@@ -62,7 +62,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   }
 
   private static PooledItems pool(TrainingJob job) {
-    List<SplitData> splits = job.learnedSplits().stream().map(job::split).toList();
+    List<SplitData> splits = job.trainedSplits().stream().map(job::split).toList();
     if (splits.stream().allMatch(InMemorySplitData.class::isInstance)) {
       return new PooledItems(splits.stream().map(InMemorySplitData.class::cast).toList());
     }

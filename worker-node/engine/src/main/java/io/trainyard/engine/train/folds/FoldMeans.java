@@ -3,7 +3,7 @@ package io.trainyard.engine.train.folds;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the reports of all folds on a segment into the figures of one training. */
-record FoldMeans(FoldLearner learner, FoldJob.Segment segment, List<FoldResult.Report> reports) {
+record FoldMeans(FoldTrainer learner, FoldJob.Segment segment, List<FoldResult.Report> reports) {
   /** The batches that the folds have learned at a position, as one. */
-  LearnedBatch batchAt(long position) {
+  BatchMetrics batchAt(long position) {
     List<FoldResult.Step> steps = stepsAt(position);
     int items = steps.stream().mapToInt(FoldResult.Step::items).sum();
     double loss = steps.stream().mapToDouble(step -> step.loss() * step.items()).sum();
-    return new LearnedBatch(items, loss / items, meanAccuracy(steps));
+    return new BatchMetrics(items, loss / items, meanAccuracy(steps));
   }
 
   private static @Nullable Score meanAccuracy(List<FoldResult.Step> steps) {

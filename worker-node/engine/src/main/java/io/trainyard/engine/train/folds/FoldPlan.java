@@ -29,22 +29,21 @@ record FoldPlan(long items, int batchSize, long length) {
     NetworkLayout layout = job.layout();
     long items = folds.stream().mapToLong(fold -> fold.training().items()).max().orElseThrow();
     int batchSize = job.hyperparameters().batchSize();
-    double uses =
-        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
+    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
     double iteration =
         uses * items / Math.ceil((double) items / batchSize)
-            + COST_OF_OPTIMIZER * layout.parameters()
+            + COST_OF_OPTIMIZER * layout.parameterCount()
             + COST_OF_ITERATION;
-    double wanted = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameters());
+    double wanted = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameterCount());
     double ofFold =
         iteration * Math.ceil((double) items / batchSize) * job.hyperparameters().epochs();
     // A long training affords longer jobs, during which a slow link can carry the next one.
-    double ofLink = Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameters(), 6 * COST_OF_JOB);
+    double ofLink = Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameterCount(), 6 * COST_OF_JOB);
     double afforded = Math.max(Math.min(4 * wanted, ofFold / 10), Math.min(ofLink, ofFold / 3));
     wanted = Math.max(wanted, afforded);
     FoldPlan plan = new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
     int epochs = job.hyperparameters().epochs();
-    boolean affordsHalves = ofFold >= 2 * COST_OF_JOB_PER_PARAMETER * layout.parameters();
+    boolean affordsHalves = ofFold >= 2 * COST_OF_JOB_PER_PARAMETER * layout.parameterCount();
     return affordsHalves && !plan.isShort(folds.size(), epochs) ? plan.atMostHalfOf(epochs) : plan;
   }
 

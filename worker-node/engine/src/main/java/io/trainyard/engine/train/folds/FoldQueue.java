@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * ahead with the next, so that no worker waits for the others. Not thread-safe.
  */
 final class FoldQueue {
-  private final FoldLearner learner;
+  private final FoldTrainer learner;
   private final FoldWorkers workers;
   private final Map<String, FoldResult> done = new HashMap<>();
 
-  FoldQueue(FoldLearner learner, FoldWorkers workers) {
+  FoldQueue(FoldTrainer learner, FoldWorkers workers) {
     this.learner = learner;
     this.workers = workers;
   }

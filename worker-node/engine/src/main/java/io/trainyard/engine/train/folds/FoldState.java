@@ -11,29 +11,31 @@ import java.util.function.Function;
 /**
  * One fold between two jobs. Its arrays are in the heap, and nobody changes them.
  *
- * @param best the parameters after the best epoch; empty unless they are to become the model
- * @param answers see {@link FoldAnswers}; empty before the first job of a continued training
+ * @param bestParameters the parameters after the best epoch; empty unless they are to become the
+ *     model
+ * @param predictions see {@link OutOfFoldPredictions}; empty before the first job of a continued
+ *     training
  */
 public record FoldState(
     FoldProgress progress,
     FloatArray parameters,
-    FloatArray moments,
-    FloatArray best,
-    FloatArray answers) {
+    FloatArray optimizerState,
+    FloatArray bestParameters,
+    FloatArray predictions) {
   static final FloatArray NOTHING = FloatArray.of(new float[0]);
 
   TrainingSnapshot snapshot() {
-    return TrainingSnapshot.of(parameters, moments, progress.training())
-        .with(hasBest() ? best : null, null);
+    return TrainingSnapshot.of(parameters, optimizerState, progress.training())
+        .with(hasBest() ? bestParameters : null, null);
   }
 
   boolean hasBest() {
-    return best.length() > 0;
+    return bestParameters.length() > 0;
   }
 
   /** The parameters that would become a part of the model. */
-  FloatArray kept() {
-    return hasBest() ? best : parameters;
+  FloatArray modelParameters() {
+    return hasBest() ? bestParameters : parameters;
   }
 
   /** The epoch after which the fold had the kept parameters. */
@@ -47,12 +49,14 @@ public record FoldState(
   /** A copy of all folds, for a checkpoint. */
   static TrainingSnapshot join(List<FoldState> folds, TrainingProgress run) {
     return TrainingSnapshot.of(
-            joined(folds, FoldState::parameters), joined(folds, FoldState::moments), run)
+            joined(folds, FoldState::parameters), joined(folds, FoldState::optimizerState), run)
         .with(
-            folds.stream().allMatch(FoldState::hasBest) ? joined(folds, FoldState::best) : null,
+            folds.stream().allMatch(FoldState::hasBest)
+                ? joined(folds, FoldState::bestParameters)
+                : null,
             new TrainingSnapshot.Folds(
                 folds.stream().map(FoldState::progress).toList(),
-                joined(folds, FoldState::answers)));
+                joined(folds, FoldState::predictions)));
   }
 
   private static FloatArray joined(List<FoldState> folds, Function<FoldState, FloatArray> array) {
@@ -60,7 +64,7 @@ public record FoldState(
   }
 
   /** The opposite of {@link #join}; also for the networks of a training that is continued. */
-  static List<FoldState> split(TrainingSnapshot all, FoldLearner learner) {
+  static List<FoldState> split(TrainingSnapshot all, FoldTrainer learner) {
     int count = learner.folds().size();
     TrainingSnapshot.Folds known =
         Objects.requireNonNullElseGet(all.folds(), () -> continued(all, learner));
@@ -73,19 +77,20 @@ public record FoldState(
           new FoldState(
               progress,
               part(all.network().parameters(), fold, count),
-              part(all.network().updater(), fold, count),
+              part(all.network().optimizerState(), fold, count),
               part(best, fold, count),
-              known.answers().slice(firstAnswer, progress.answers())));
+              known.predictions().slice(firstAnswer, progress.answers())));
       firstAnswer += progress.answers();
     }
     return folds;
   }
 
-  private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldLearner learner) {
+  private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldTrainer learner) {
     int epochs = all.progress().epochsDone();
     FoldPlan plan = learner.plan();
     // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
-    long position = all.network().updater().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
+    long position =
+        all.network().optimizerState().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
     return new TrainingSnapshot.Folds(
         learner.folds().stream()
             .map(

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 @FunctionalInterface
 public interface FoldWorkers extends AutoCloseable {
   /** The training does all its jobs itself. */
-  static FoldWorkers only(FoldLearner own) {
-    return (open, stopped) -> own.learn(open.stream().limit(own.jobsAtOnce()).toList(), stopped);
+  static FoldWorkers local(FoldTrainer own) {
+    return (open, stopped) -> own.train(open.stream().limit(own.jobsAtOnce()).toList(), stopped);
   }
 
   /**

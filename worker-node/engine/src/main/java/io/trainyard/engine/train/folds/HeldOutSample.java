@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * Says which items have their answers kept, so that these need bounded memory.
  *
- * @param share of all items, from 0 to 1
+ * @param fraction of all items, from 0 to 1
  */
-public record HeldOutSample(double share, int outputs) {
+public record HeldOutSample(double fraction, int outputs) {
   private static final int MAX_ITEMS = 20_000;
   private static final int MAX_NUMBERS = 2_000_000;
 
@@ -25,15 +25,15 @@ public record HeldOutSample(double share, int outputs) {
 
   /** Whether all answers are kept, without which folds cannot learn the test items. */
   public static boolean keepsAll(long items, int outputs) {
-    return of(items, outputs).share() == 1;
+    return of(items, outputs).fraction() == 1;
   }
 
   boolean contains(long index) {
-    return index * GOLDEN_RATIO % 1 < share;
+    return index * GOLDEN_RATIO % 1 < fraction;
   }
 
   /** Adds the answers for the sampled items of a split to a list. */
-  public SplitEvaluator.Answers collectInto(List<HeldOutAnswer> kept, Split split) {
+  public SplitEvaluator.OutputSink collectInto(List<HeldOutAnswer> kept, Split split) {
     return (first, batch, answers) -> {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {

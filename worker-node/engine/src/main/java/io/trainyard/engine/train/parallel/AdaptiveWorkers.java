@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
+import io.trainyard.engine.model.TrainableNetwork;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  */
 public interface AdaptiveWorkers extends HelperWorkers {
   /** Called before each round, after {@link #sharesOfNextRound}. */
-  Division divide(Upcoming next, LearningNetwork network);
+  Division divide(Upcoming next, TrainableNetwork network);
 
   /** Called after each whole batch that the owner has learned. */
   void learnedAlone(long nanos, long typicalStepNanos);

@@ -11,7 +11,7 @@ import io.trainyard.engine.model.NetworkState;
 public record AveragedNumbers(NetworkState state) {
   public int length() {
     int parameters = state.parameters().length();
-    return (int) Math.min(most(parameters), parameters + state.updater().length());
+    return (int) Math.min(most(parameters), parameters + state.optimizerState().length());
   }
 
   /** How many a network with these parameters has at most. */
@@ -23,12 +23,12 @@ public record AveragedNumbers(NetworkState state) {
   public void get(int from, float[] into, int length) {
     int parameters = state.parameters().length();
     if (from >= parameters) {
-      state.updater().get(from - parameters, into, length);
+      state.optimizerState().get(from - parameters, into, length);
     } else if (from + length <= parameters) {
       state.parameters().get(from, into, length);
     } else {
       int first = parameters - from;
-      state.updater().get(0, into, length - first);
+      state.optimizerState().get(0, into, length - first);
       System.arraycopy(into, 0, into, first, length - first);
       state.parameters().get(from, into, first);
     }

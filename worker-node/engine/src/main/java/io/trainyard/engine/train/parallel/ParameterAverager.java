@@ -57,7 +57,7 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
   void writeTo(NetworkState network) {
     int parameters = network.parameters().length();
     copy(0, network.parameters(), parameters);
-    copy(parameters, network.updater(), sum.length() - parameters);
+    copy(parameters, network.optimizerState(), sum.length() - parameters);
   }
 
   private void copy(int from, FloatArray destination, int count) {

@@ -28,12 +28,11 @@ public final class RoundLength {
     if (shares == 1) {
       return 1;
     }
-    if (layout.parameters() <= LARGE_NETWORK) {
+    if (layout.parameterCount() <= LARGE_NETWORK) {
       return layout.architecture().iterationsPerRound();
     }
-    double uses =
-        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
-    double iteration = COST_OF_OPTIMIZER + uses / layout.parameters() * batchSize / shares;
+    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+    double iteration = COST_OF_OPTIMIZER + uses / layout.parameterCount() * batchSize / shares;
     return (int) Math.max(SHORTEST, Math.min(LONGEST, Math.ceil(COST_OF_ROUND / iteration)));
   }
 }

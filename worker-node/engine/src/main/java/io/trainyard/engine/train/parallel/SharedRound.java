@@ -1,8 +1,8 @@
 package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class SharedRound {
   private final BooleanSupplier stopped;
   private final LongSupplier ticker;
   private final ShareMetrics[] metrics;
-  private final List<LearnedBatch> further = new ArrayList<>();
+  private final List<BatchMetrics> further = new ArrayList<>();
   private long furtherNanos;
   private int learnedLast = NONE;
   private long learningNanos;
@@ -35,7 +35,7 @@ final class SharedRound {
 
   /** The start is a copy of the network before the round. */
   record Owner(
-      LearningNetwork network, ShareLearner learner, NetworkState start, ParameterAverager mean) {}
+      TrainableNetwork network, ShardTrainer learner, NetworkState start, ParameterAverager mean) {}
 
   SharedRound(
       Round round,
@@ -70,7 +70,8 @@ final class SharedRound {
       int iteration = owner.start().iteration() + round.iterations() + further.size();
       owner
           .network()
-          .restore(new NetworkState(own.parameters(), own.updater(), iteration, own.epoch()));
+          .restore(
+              new NetworkState(own.parameters(), own.optimizerState(), iteration, own.epoch()));
     }
     return complete;
   }
@@ -79,7 +80,7 @@ final class SharedRound {
     return List.of(metrics);
   }
 
-  List<LearnedBatch> furtherBatches() {
+  List<BatchMetrics> furtherBatches() {
     return further;
   }
 
@@ -123,13 +124,13 @@ final class SharedRound {
 
   private boolean learnFurther(AdaptiveWorkers adaptive, Round batch) throws IOException {
     long from = ticker.getAsLong() - suspendedNanos;
-    Optional<ShareMetrics> learned = owner.learner().learn(batch, 0, this::isStopped);
+    Optional<ShareMetrics> learned = owner.learner().train(batch, 0, this::isStopped);
     if (learned.isPresent()) {
       long nanos = ticker.getAsLong() - suspendedNanos - from;
       furtherNanos += nanos;
       further.add(
-          LearnedBatch.ofShares(
-              batch, 0, owner.learner().itemsOf(batch, 0), List.of(learned.get())));
+          BatchMetrics.ofShards(
+              batch, 0, owner.learner().batchSizeOf(batch, 0), List.of(learned.get())));
       adaptive.learnedAlone(nanos, owner.learner().typicalStepNanos());
     }
     return learned.isPresent();
@@ -185,7 +186,7 @@ final class SharedRound {
     }
     learnedLast = share;
     long from = ticker.getAsLong() - suspendedNanos;
-    Optional<ShareMetrics> learned = owner.learner().learn(round, share, this::isStopped);
+    Optional<ShareMetrics> learned = owner.learner().train(round, share, this::isStopped);
     long nanos = ticker.getAsLong() - suspendedNanos - from;
     learningNanos += nanos;
     longestShareNanos = Math.max(longestShareNanos, nanos);

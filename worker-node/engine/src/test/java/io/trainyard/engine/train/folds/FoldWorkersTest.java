@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FoldWorkersTest implements FoldWorkers, TrainingListener {
   private final TrainingJob job =
       SmallJobs.of(100, new Hyperparameters(1, 32, 0.01, 1, Map.of("folds", 2L)));
-  private final FoldLearner learner = new FoldLearner(job, "owner", System::nanoTime);
+  private final FoldTrainer learner = new FoldTrainer(job, "owner", System::nanoTime);
   private final List<String> events = new ArrayList<>();
 
   /** Trees grow when the test starts. */
@@ -41,7 +41,7 @@ class FoldWorkersTest implements FoldWorkers, TrainingListener {
   @Override
   public Optional<List<FoldResult>> finishSome(List<FoldJob> open, BooleanSupplier stopped)
       throws IOException {
-    return learner.learn(open, stopped);
+    return learner.train(open, stopped);
   }
 
   @Override

@@ -43,7 +43,7 @@ class HeldOutTest {
         .isBetween(19_990L, 20_010L);
     assertThat(LongStream.range(0, 1_000).filter(half -> sample.contains(2 * half)).count())
         .isBetween(490L, 510L);
-    assertThat(HeldOutSample.of(10_000, 1_000).share()).isEqualTo(0.2);
+    assertThat(HeldOutSample.of(10_000, 1_000).fraction()).isEqualTo(0.2);
   }
 
   private static double accuracy(TrainingOutcome.Finished finished, Split split) {

@@ -42,7 +42,7 @@ final class Answers {
         item.picture(),
         null,
         label instanceof OneNumber
-            ? model.numbers().prediction(answer[0], model.rangeMargin())
+            ? model.regressionTarget().prediction(answer[0], model.rangeMargin())
             : null,
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),

@@ -37,7 +37,7 @@ final class ModelCache {
 
   synchronized void add(String blobId, PredictingModel model) {
     // The size of a checkpoint tells its parameters only roughly.
-    evictFor(model.provenance().totalParameters());
+    evictFor(model.provenance().totalParameterCount());
     models.put(blobId, model);
   }
 
@@ -48,6 +48,8 @@ final class ModelCache {
   }
 
   private long parameters() {
-    return models.values().stream().mapToLong(model -> model.provenance().totalParameters()).sum();
+    return models.values().stream()
+        .mapToLong(model -> model.provenance().totalParameterCount())
+        .sum();
   }
 }

@@ -46,7 +46,7 @@ public record StoredModelLoader(StoredFiles blobs) {
   private static PredictingModel read(
       ModelFileReference reference, Path file, LongConsumer makeRoom) throws IOException {
     if (reference.stage() == Stage.FINAL) {
-      makeRoom.accept(ModelFile.readProvenance(file).totalParameters());
+      makeRoom.accept(ModelFile.readProvenance(file).totalParameterCount());
       return ModelFile.readToServe(file);
     }
     makeRoom.accept(reference.bytes() / BYTES_PER_PARAMETER);

@@ -96,14 +96,14 @@ final class StoredNetworks {
   /** The model's answer for the numbers that the network receives. */
   float[][] classify(OpenModel model, List<float[]> items) {
     if (model.inHeap() != null) {
-      return model.inHeap().predictNumbers(items);
+      return model.inHeap().predict(items);
     }
     return onMathsThread(
         () ->
             // Predictions with other models may have removed it from memory.
             load(model.file())
                 .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))
-                .predictNumbers(items));
+                .predict(items));
   }
 
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {

@@ -4,7 +4,7 @@ import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.node.helper.AdaptiveHelpers;
@@ -76,14 +76,14 @@ record AttemptTrainer(
 
   private TrainingOutcome trainFolds(TrainingJob job, TrainingListener listener)
       throws IOException {
-    FoldLearner learner = new FoldLearner(job, resources.workerId(), System::nanoTime);
+    FoldTrainer learner = new FoldTrainer(job, resources.workerId(), System::nanoTime);
     reporter.info(
         "trains " + job.hyperparameters().folds() + " folds; the figures are their means");
     Integer wanted = wantedWorkers();
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     try (FoldWorkers workers =
         !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
-            ? FoldWorkers.only(learner)
+            ? FoldWorkers.local(learner)
             : new RemoteFolds(
                 board.ofFolds(), learner, ledger, reporter::workersMeasured, System::nanoTime)) {
       return TRAINER.trainFolds(

@@ -3,7 +3,7 @@ package io.trainyard.node.worker.training;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.blend.TreeBlend;
-import io.trainyard.engine.train.blend.TreeLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.trees.Trees;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
@@ -30,7 +30,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
   private final RunReporter reporter;
   private final TrainingControl control;
   private final Set<String> workers = new TreeSet<>();
-  private Map<TreeLearner.Job, Trees> grown = Map.of();
+  private Map<TreeTrainer.Job, Trees> grown = Map.of();
   private double seconds;
   private boolean stopped;
   private long offered = System.nanoTime() - BETWEEN_OFFERS;
@@ -44,7 +44,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
       TrainingControl control) {
     this.job = job;
     this.ledger = ledger;
-    this.jobs = new TreeJobs(board.ofTrees(), step -> new TreeLearner(job), System::nanoTime);
+    this.jobs = new TreeJobs(board.ofTrees(), step -> new TreeTrainer(job), System::nanoTime);
     this.shared = mayGetHelp && job.hyperparameters().trees();
     this.reporter = reporter;
     this.control = control;

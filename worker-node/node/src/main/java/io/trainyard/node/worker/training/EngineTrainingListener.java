@@ -105,7 +105,7 @@ record EngineTrainingListener(
                 .validation()
                 .map(result -> ", validation " + RunReporter.text(result.score()))
                 .orElse(""),
-            report.imagesPerSecond()));
+            report.itemsPerSecond()));
   }
 
   /** Where the curve ends; an attempt that resumed with the validation has no point yet. */
@@ -126,7 +126,7 @@ record EngineTrainingListener(
   }
 
   @Override
-  public void lastStateEnds(RunningTraining training) {
+  public void beforeBestEpochRestored(RunningTraining training) {
     try {
       checkpointSaver.saveNow(training, control);
     } catch (TrainingStoppedException e) {

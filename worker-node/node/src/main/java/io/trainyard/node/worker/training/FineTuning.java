@@ -95,8 +95,8 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     TrainingJob job =
         resume.apply(
             frozen
-                .anew(frozen.hyperparameters(), data::positions)
-                .withNetworks(Network.behind(data.encoder())));
+                .fromScratch(frozen.hyperparameters(), data::positions)
+                .withNetworks(Network.fineTuning(data.encoder())));
     if (job.resumeFrom().isPresent()) {
       return job;
     }
@@ -155,7 +155,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     if (verdict.rejectsFineTuning() && mayKeepFrozen) {
       return candidate(
           new TrainedModel(other.networks(), ModelSaver.provenance(submitted, other)),
-          frozen.anew(other.hyperparameters(), frozen::split),
+          frozen.fromScratch(other.hyperparameters(), frozen::split),
           tuned.withModelOf(other),
           verdict);
     }
@@ -186,7 +186,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   private TrainingJob embedded(Finished tuned, Runnable step) {
     data.encoder().setParameters(tuned.network().parameters());
-    return frozen.anew(
+    return frozen.fromScratch(
         frozen.hyperparameters(),
         split ->
             data.embeddings(
@@ -199,7 +199,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   }
 
   private Finished trainFrozen(Hyperparameters settings, Runnable step) throws IOException {
-    TrainingJob job = frozen.anew(settings, frozen::split);
+    TrainingJob job = frozen.fromScratch(settings, frozen::split);
     StopSignal throwing =
         () -> {
           step.run();

@@ -56,7 +56,7 @@ record ModelAssessor(
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
         ModelInUse inUse =
             new ModelInUse(
-                model.provenance().hyperparameters(), model::predictNumbers, pretrained::forecast);
+                model.provenance().hyperparameters(), model::predict, pretrained::forecast);
         WholeTables.Judged judged = own.get().judge(inUse, () -> step(control));
         return new Assessed(
             model.with(model.provenance().withPreparation(judged.preparation())),

@@ -124,7 +124,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         test.accuracyOrZero(),
         finished.test().loss(),
         finished.test().confusion(),
-        finished.imagesPerSecond(),
+        finished.itemsPerSecond(),
         seconds,
         finished.workers().isEmpty() ? null : finished.workers(),
         finished.best().map(BestEpoch::epoch).orElse(null),

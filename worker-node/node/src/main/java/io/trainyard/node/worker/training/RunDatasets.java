@@ -10,8 +10,8 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.train.blend.TreeLearner;
-import io.trainyard.engine.train.folds.FoldLearner;
+import io.trainyard.engine.train.blend.TreeTrainer;
+import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.loading.LoadProgressListener;
 import io.trainyard.node.dataset.loading.LoadedDataset;
@@ -64,12 +64,12 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     List<JobHelp> kinds = new ArrayList<>(List.of(encodingHelp(run)));
     // Trees come before folds, whose networks must cross the link.
     if (run.spec().hyperparameters().trees()) {
-      Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
+      Function<Runnable, TreeTrainer> loader = step -> new TreeTrainer(job(run, step));
       kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
     }
     if (run.spec().hyperparameters().folds() > 1) {
-      Function<Runnable, FoldLearner> loader =
-          step -> new FoldLearner(job(run, step), resources.workerId(), System::nanoTime);
+      Function<Runnable, FoldTrainer> loader =
+          step -> new FoldTrainer(job(run, step), resources.workerId(), System::nanoTime);
       kinds.add(help(run, board.ofFolds(), own -> new FoldHelp(own, loader, System::nanoTime)));
     }
     return stopped -> {
@@ -164,7 +164,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
       return new HelperDatasetInfo(
           run.layout(),
           data.positions(Split.TRAINING),
-          Network.behind(data.encoder()),
+          Network.fineTuning(data.encoder()),
           Optional.of(
               network ->
                   (first, count) ->

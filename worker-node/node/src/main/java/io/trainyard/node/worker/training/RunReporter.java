@@ -152,7 +152,7 @@ final class RunReporter {
         report.iteration(),
         report.totalIterations(),
         report.loss(),
-        report.imagesPerSecond());
+        report.itemsPerSecond());
     Instant learned = clock.instant().minus(report.age());
     lastPoint = learned.isAfter(lastPoint) ? learned : lastPoint;
     RunWorkers measured = workers;
@@ -167,7 +167,7 @@ final class RunReporter {
             report.iteration(),
             report.totalIterations(),
             report.loss(),
-            report.imagesPerSecond(),
+            report.itemsPerSecond(),
             lastPoint,
             measured == null ? null : measured.count(),
             rounded(Score.accuracyOf(report.score())),
@@ -203,7 +203,7 @@ final class RunReporter {
             report.validation().map(EvaluationResult::loss).orElse(null),
             Score.accuracyOf(score),
             report.seconds(),
-            report.imagesPerSecond(),
+            report.itemsPerSecond(),
             clock.instant(),
             Score.errorOf(score)));
   }

@@ -78,7 +78,7 @@ record TuningData(ItemFile items, TunableEncoder encoder, int batchSize) impleme
     return run.embedding().flatMap(SplitEncoder::of).orElseThrow();
   }
 
-  /** The items for a network {@link Network#behind} the encoder. */
+  /** The items for a network {@link Network#fineTuning} the encoder. */
   SplitData positions(Split split) {
     return items.view(split, items.items(split), batchSize, position -> new float[] {position});
   }

@@ -139,7 +139,7 @@ public final class SmallModel {
   }
 
   private static NetworkState regular(ModelProvenance provenance) {
-    int parameters = Math.toIntExact(provenance.layout().parameters());
+    int parameters = Math.toIntExact(provenance.layout().parameterCount());
     float[] weights = new float[parameters];
     for (int i = 0; i < parameters; i++) {
       weights[i] = (i % 5 - 2) / 100f;

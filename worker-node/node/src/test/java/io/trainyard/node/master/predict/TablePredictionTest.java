@@ -343,8 +343,7 @@ class TablePredictionTest {
   private List<ClassProbability> expected(float... numbers) throws IOException {
     Path copy = Files.write(folder.resolve("model.zip"), file);
     float[] probabilities =
-        io.trainyard.engine.model.ModelFile.readForPrediction(copy)
-            .predictNumbers(List.of(numbers))[0];
+        io.trainyard.engine.model.ModelFile.readForPrediction(copy).predict(List.of(numbers))[0];
     return ClassRanking.best(probabilities, SmallModel.LABELS, 3);
   }
 }

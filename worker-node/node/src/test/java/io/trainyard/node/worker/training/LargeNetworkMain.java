@@ -73,7 +73,7 @@ public final class LargeNetworkMain implements TrainingListener {
   public static void main(String[] args) throws IOException {
     Path folder = Path.of(args[0]);
     LargeNetworkMain test = new LargeNetworkMain(folder);
-    System.out.println(test.submitted.layout().parameters() + " parameters");
+    System.out.println(test.submitted.layout().parameterCount() + " parameters");
     test.submitted.layout().checkTrainable();
     byte[] fourItems = new byte[4 * (Short.BYTES + COLUMNS)];
     InMemorySplitData items =
@@ -135,8 +135,7 @@ public final class LargeNetworkMain implements TrainingListener {
     System.out.println("saved the model of epoch " + outcome.iteration());
     outcome.release();
     ModelFile.readState(model, 0).release();
-    float[][] answers =
-        ModelFile.readForPrediction(model).predictNumbers(List.of(new float[COLUMNS]));
+    float[][] answers = ModelFile.readForPrediction(model).predict(List.of(new float[COLUMNS]));
     System.out.println("predicted " + answers[0].length + " classes");
   }
 

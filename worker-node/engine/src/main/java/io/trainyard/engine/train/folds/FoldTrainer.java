@@ -17,8 +17,8 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingLoop;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.LearnedBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Does the jobs of a training with folds, for its owner or a helper, several at a time. */
-public final class FoldLearner {
+public final class FoldTrainer {
   /**
    * Of all folds together. The owner holds four numbers for each parameter in its heap, and has up
    * to three such states at a time.
@@ -54,11 +54,11 @@ public final class FoldLearner {
    * @param worker named in the results
    * @throws TrainyardException if the items or the networks of the job do not fit into memory
    */
-  public FoldLearner(TrainingJob job, String worker, LongSupplier ticker) {
+  public FoldTrainer(TrainingJob job, String worker, LongSupplier ticker) {
     this(job, worker, ticker, FoldPlan::of);
   }
 
-  FoldLearner(
+  FoldTrainer(
       TrainingJob job,
       String worker,
       LongSupplier ticker,
@@ -73,13 +73,13 @@ public final class FoldLearner {
   }
 
   /** How many folds of a network a worker has room for; may be 0. */
-  public static long mostFolds(NetworkLayout layout) {
-    return MAX_PARAMETERS / layout.parameters();
+  public static long maxFolds(NetworkLayout layout) {
+    return MAX_PARAMETERS / layout.parameterCount();
   }
 
-  /** Throws INVALID_HYPERPARAMETER if they are more than {@link #mostFolds}. */
+  /** Throws INVALID_HYPERPARAMETER if they are more than {@link #maxFolds}. */
   public static void checkFits(NetworkLayout layout, int folds) {
-    long most = Math.max(1, mostFolds(layout));
+    long most = Math.max(1, maxFolds(layout));
     if (folds > most) {
       throw TrainyardException.ofField(
               ErrorCode.INVALID_HYPERPARAMETER,
@@ -118,20 +118,20 @@ public final class FoldLearner {
    * @param stopped asked on the calling thread, before each of its iterations and while it waits
    * @return empty if stopped
    */
-  public Optional<List<FoldResult>> learn(List<FoldJob> jobs, BooleanSupplier stopped)
+  public Optional<List<FoldResult>> train(List<FoldJob> jobs, BooleanSupplier stopped)
       throws IOException {
     return ComputeThreads.shared()
-        .map(jobs.size(), jobs.size(), stopped, (i, relayed) -> learn(jobs.get(i), relayed));
+        .map(jobs.size(), jobs.size(), stopped, (i, relayed) -> train(jobs.get(i), relayed));
   }
 
   /** Jobs may fill a third of the heap; the rest holds the dataset and the states of the folds. */
   private void measure(Network network) {
-    long copies = layout.parameters() * COPIES_OF_PARAMETERS * Float.BYTES;
+    long copies = layout.parameterCount() * COPIES_OF_PARAMETERS * Float.BYTES;
     long room = Runtime.getRuntime().maxMemory() / 3;
     network.heapBytes().ifPresent(layers -> fittingJobs = Math.max(1, room / (layers + copies)));
   }
 
-  private Optional<FoldResult> learn(FoldJob job, BooleanSupplier stopped) throws IOException {
+  private Optional<FoldResult> train(FoldJob job, BooleanSupplier stopped) throws IOException {
     FoldJob.Segment segment = job.segment();
     Hyperparameters now =
         submitted.withEpochs(segment.epochs()).withLearningRate(segment.learningRate());
@@ -164,7 +164,7 @@ public final class FoldLearner {
     private final String name;
     private final long iterations;
     private final long epochs;
-    private final FoldAnswers answers;
+    private final OutOfFoldPredictions answers;
     private final List<FoldResult.Step> steps = new ArrayList<>();
     private final List<EvaluationResult> validations = new ArrayList<>();
     private boolean validatesStart;
@@ -176,7 +176,8 @@ public final class FoldLearner {
       this.iterations =
           plan.iterationsOf(fold, segment.to()) - plan.iterationsOf(fold, segment.from());
       this.epochs = plan.epochsOf(segment);
-      this.answers = new FoldAnswers(fold, layout.target(), training.keepsBest(), job.start());
+      this.answers =
+          new OutOfFoldPredictions(fold, layout.target(), training.keepsBest(), job.start());
       this.validatesStart = training.epochToBeat().isPresent();
     }
 
@@ -191,7 +192,7 @@ public final class FoldLearner {
       if (!isComplete()) {
         return Optional.empty();
       }
-      FoldState end = answers.stateOf(loop.copyState(), loop.explosion().knowledge());
+      FoldState end = answers.stateOf(loop.copyState(), loop.explosion().state());
       return Optional.of(new FoldResult(report(null), end));
     }
 
@@ -200,17 +201,17 @@ public final class FoldLearner {
     }
 
     @Override
-    public void batchLearned(LearnedBatch batch) {
+    public void batchDone(BatchMetrics batch) {
       steps.add(new FoldResult.Step(batch.items(), batch.loss(), Score.accuracyOf(batch.score())));
     }
 
     @Override
-    public void validationAnswered(long first, Batch batch, float[] numbers) {
+    public void validationBatchDone(long first, Batch batch, float[] numbers) {
       answers.add(first, batch, numbers);
     }
 
     @Override
-    public void startValidated(int epoch) {
+    public void initialValidationDone(int epoch) {
       answers.epochDone(epoch);
       validatesStart = false;
     }

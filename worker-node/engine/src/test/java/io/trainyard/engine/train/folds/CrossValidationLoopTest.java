@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FoldTrainingTest implements TrainingListener {
+class CrossValidationLoopTest implements TrainingListener {
   private static final int EPOCHS = 6;
 
   /** With the 200 validation items, one fold learns five batches, and the others six. */
@@ -101,7 +101,7 @@ class FoldTrainingTest implements TrainingListener {
               : List.of(finished.networks().get(answer.fold()));
       assertThat(answer.label()).isEqualTo(item.labelOf(0));
       assertThat(answer.answer())
-          .containsExactly(TrainedModel.meanAnswers(answering, item), within(1e-5f));
+          .containsExactly(TrainedModel.meanOutputs(answering, item), within(1e-5f));
     }
     for (Fold fold : Fold.allOf(job)) {
       assertThat(numbersOf(fold.training(), finished.network()))
@@ -116,13 +116,13 @@ class FoldTrainingTest implements TrainingListener {
     TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1, "schedule", "cosine"));
     List<Object> expected = fingerprint(finish(job));
     segment = length;
-    FoldLearner learner = learner(job);
+    FoldTrainer learner = learner(job);
 
     TrainingOutcome outcome =
         train(
             job,
             () -> false,
-            (open, stopped) -> learner.learn(List.of(open.get(open.size() - 1)), stopped));
+            (open, stopped) -> learner.train(List.of(open.get(open.size() - 1)), stopped));
 
     assertThat(fingerprint((TrainingOutcome.Finished) outcome)).isEqualTo(expected);
   }
@@ -147,7 +147,7 @@ class FoldTrainingTest implements TrainingListener {
     AtomicInteger asked = new AtomicInteger();
 
     TrainingOutcome stopped =
-        train(job, () -> asked.incrementAndGet() > steps, FoldWorkers.only(learner(job)));
+        train(job, () -> asked.incrementAndGet() > steps, FoldWorkers.local(learner(job)));
     TrainingSnapshot state =
         Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
             .state();
@@ -169,7 +169,7 @@ class FoldTrainingTest implements TrainingListener {
         train(
             job,
             () -> !copies.isEmpty() && asked.incrementAndGet() > 2,
-            FoldWorkers.only(learner(job)));
+            FoldWorkers.local(learner(job)));
     new ComputeThreads(1).install().close();
     TrainingSnapshot state =
         Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
@@ -262,7 +262,7 @@ class FoldTrainingTest implements TrainingListener {
                 : List.of(new HyperparameterRequest(SteerableHyperparameter.LEARNING_RATE, 10, 7));
 
     TrainingOutcome.Diverged diverged =
-        (TrainingOutcome.Diverged) train(job, () -> false, FoldWorkers.only(learner(job)));
+        (TrainingOutcome.Diverged) train(job, () -> false, FoldWorkers.local(learner(job)));
 
     TrainingOutcome.KeptNetwork kept = diverged.kept().orElseThrow();
     assertThat(diverged.iteration()).isGreaterThan(12);
@@ -271,7 +271,7 @@ class FoldTrainingTest implements TrainingListener {
         .isEqualTo(copies.get((int) kept.iteration() / 6 - 1).network().parameters());
     TrainingJob resumed =
         job.resumingFrom(Checkpoints.read(file(job, kept.state())).state(), List.of());
-    assertThat(train(resumed, () -> false, FoldWorkers.only(learner(job))))
+    assertThat(train(resumed, () -> false, FoldWorkers.local(learner(job))))
         .isInstanceOfSatisfying(
             TrainingOutcome.Diverged.class,
             again -> assertThat(again.iteration()).isEqualTo(diverged.iteration()));
@@ -334,8 +334,8 @@ class FoldTrainingTest implements TrainingListener {
     return SmallJobs.of(ITEMS, settings(others));
   }
 
-  private FoldLearner learner(TrainingJob job) {
-    return new FoldLearner(
+  private FoldTrainer learner(TrainingJob job) {
+    return new FoldTrainer(
         job,
         "owner",
         System::nanoTime,
@@ -343,7 +343,7 @@ class FoldTrainingTest implements TrainingListener {
   }
 
   private TrainingOutcome.Finished finish(TrainingJob job) throws IOException {
-    return (TrainingOutcome.Finished) train(job, () -> false, FoldWorkers.only(learner(job)));
+    return (TrainingOutcome.Finished) train(job, () -> false, FoldWorkers.local(learner(job)));
   }
 
   private TrainingOutcome train(TrainingJob job, StopSignal stop, FoldWorkers workers)

@@ -4,7 +4,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.train.parallel.LearnedBatch;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +15,7 @@ import java.util.Set;
  * Where a training stands: counts its batches and epochs, reports them, applies steering, and says
  * whether another epoch follows. Not thread-safe.
  */
-public final class TrainingTally {
+public final class ProgressTracker {
   /**
    * Between epochs only the number of epochs can change, at the start of an epoch only the learning
    * rate, and within an epoch both. So a request has the same effect when it is applied again
@@ -41,7 +41,7 @@ public final class TrainingTally {
   private double reportedLoss;
   private Optional<EvaluationResult> validation;
 
-  public TrainingTally(
+  public ProgressTracker(
       TrainingJob job,
       EarlyStoppingMonitor earlyStopping,
       LossCurve curve,
@@ -130,12 +130,12 @@ public final class TrainingTally {
     return applied;
   }
 
-  public void count(LearnedBatch batch) {
+  public void count(BatchMetrics batch) {
     iteration++;
     items += batch.items();
     epoch = epoch.plusBatch(batch.items(), batch.loss());
     curve.add(batch);
-    listener.batchLearned(batch);
+    listener.batchDone(batch);
     listener.stepDone(TrainingPhase.TRAIN);
     if (curve.isDue(epoch.iterations(), totalIterations())) {
       reportPoint();

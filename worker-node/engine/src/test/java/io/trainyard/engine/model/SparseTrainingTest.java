@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SparseLearningTest {
+class SparseTrainingTest {
   /** The fast path reorders the weights for inputs that are mostly zero. */
   @Test
   void aCopyOfTheStateLearnsOnLikeItsNetwork() {
@@ -25,10 +25,10 @@ class SparseLearningTest {
       dots.add(picture);
     }
 
-    network.learn(dots);
-    copy.restore(network.state());
+    network.trainStep(dots);
+    copy.restore(network.copyState());
 
-    assertThat(copy.learn(dots)).isEqualTo(network.learn(dots));
+    assertThat(copy.trainStep(dots)).isEqualTo(network.trainStep(dots));
     assertThat(copy.predict(dots)).isEqualTo(network.predict(dots));
     assertThat(copy.parameters()).isEqualTo(network.parameters());
   }

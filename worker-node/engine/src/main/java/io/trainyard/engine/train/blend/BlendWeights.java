@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  * How many boosted trees one network gets, and how much it and each kind of trees count. The
  * smallest squared error or deviance on some held-out items decides.
  *
- * @param stage which of the counts of boosted trees that {@link MemberAnswers} has
+ * @param stage which of the counts of boosted trees that {@link MemberPredictions} has
  */
-record MemberChoice(int stage, float boosted, float forest) {
+record BlendWeights(int stage, float boosted, float forest) {
   private static final int STEPS = 12;
 
   /**
@@ -31,19 +31,19 @@ record MemberChoice(int stage, float boosted, float forest) {
    *
    * @param balanced whether the errors of all classes count the same
    */
-  static MemberChoice of(List<MemberAnswers> items, Target target, boolean balanced) {
+  static BlendWeights of(List<MemberPredictions> items, Target target, boolean balanced) {
     double[] counts = weightsOf(items, balanced);
-    int last = MemberAnswers.STAGES - 1;
+    int last = MemberPredictions.STAGES - 1;
     int stage =
         IntStream.rangeClosed(0, last)
-            .mapToObj(back -> new MemberChoice(last - back, 1, 0))
+            .mapToObj(back -> new BlendWeights(last - back, 1, 0))
             .min(
                 Comparator.comparingDouble(
                     alone -> alone.errorsAtStage(items, target, counts).applyAsDouble(alone)))
             .orElseThrow()
             .stage;
-    MemberChoice equal = new MemberChoice(stage, 1f / 3, 1f / 3);
-    ToDoubleFunction<MemberChoice> error = equal.errorsAtStage(items, target, counts);
+    BlendWeights equal = new BlendWeights(stage, 1f / 3, 1f / 3);
+    ToDoubleFunction<BlendWeights> error = equal.errorsAtStage(items, target, counts);
     // Kish's effective number of items, which a rare class keeps small.
     double effective =
         Math.pow(DoubleStream.of(counts).sum(), 2)
@@ -56,7 +56,7 @@ record MemberChoice(int stage, float boosted, float forest) {
                 IntStream.rangeClosed(0, STEPS - boosted)
                     .mapToObj(
                         forest ->
-                            new MemberChoice(
+                            new BlendWeights(
                                 stage, (float) boosted / STEPS, (float) forest / STEPS)))
         .min(
             Comparator.comparingDouble(
@@ -64,8 +64,8 @@ record MemberChoice(int stage, float boosted, float forest) {
         .orElseThrow();
   }
 
-  private static double[] weightsOf(List<MemberAnswers> items, boolean balanced) {
-    Function<MemberAnswers, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
+  private static double[] weightsOf(List<MemberPredictions> items, boolean balanced) {
+    Function<MemberPredictions, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
     Map<Double, Long> sizes =
         items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
     return items.stream()
@@ -73,14 +73,14 @@ record MemberChoice(int stage, float boosted, float forest) {
         .toArray();
   }
 
-  /** In the order of {@link MemberAnswers#at}. */
+  /** In the order of {@link MemberPredictions#at}. */
   float[] weights() {
     return new float[] {Math.max(0, 1 - boosted - forest), boosted, forest};
   }
 
   /** The error of any weights, with as many boosted trees as this choice has. */
-  private ToDoubleFunction<MemberChoice> errorsAtStage(
-      List<MemberAnswers> items, Target target, double[] counts) {
+  private ToDoubleFunction<BlendWeights> errorsAtStage(
+      List<MemberPredictions> items, Target target, double[] counts) {
     TweedieDeviance deviance = target.deviance().orElse(null);
     if (deviance != null) {
       return choice ->
@@ -93,10 +93,10 @@ record MemberChoice(int stage, float boosted, float forest) {
   }
 
   /** The sums of the products of two members' errors. */
-  private double[][] products(List<MemberAnswers> items, double[] counts) {
+  private double[][] products(List<MemberPredictions> items, double[] counts) {
     double[][] products = new double[3][3];
     for (int at = 0; at < counts.length; at++) {
-      MemberAnswers item = items.get(at);
+      MemberPredictions item = items.get(at);
       List<float[]> members = item.at(stage);
       for (int pair = 0; pair < 9; pair++) {
         float[] one = members.get(pair / 3);

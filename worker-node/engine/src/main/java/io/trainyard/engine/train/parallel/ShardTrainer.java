@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Learns one worker's share of a round: the same items, whoever learns them. */
-public interface ShareLearner {
+public interface ShardTrainer {
   /**
    * Learns a share from the network's current state, and leaves its last step's learning rate in
    * it.
@@ -13,11 +13,11 @@ public interface ShareLearner {
    * @param stopped called before each step except the first, and while items are skipped
    * @return empty if the learning was stopped within the round
    */
-  Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped) throws IOException;
+  Optional<ShareMetrics> train(Round round, int share, BooleanSupplier stopped) throws IOException;
 
   /** The median time of an iteration of the last share, which other processes hardly change. */
   long typicalStepNanos();
 
   /** The size of a whole batch of a round; the last one of an epoch may be smaller. */
-  int itemsOf(Round round, int iteration);
+  int batchSizeOf(Round round, int iteration);
 }

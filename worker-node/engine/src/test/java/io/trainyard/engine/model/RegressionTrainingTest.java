@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NumberLearningTest {
+class RegressionTrainingTest {
   private static final NumberLabel LABEL =
       new NumberLabel(
           20,
@@ -59,7 +59,7 @@ class NumberLearningTest {
     Batch batch = batch(10, 20, 60);
 
     for (int step = 0; step < 3; step++) {
-      assertThat(fast.learn(batch)).isCloseTo(reference.learn(batch), within(1e-4));
+      assertThat(fast.trainStep(batch)).isCloseTo(reference.trainStep(batch), within(1e-4));
     }
     assertThat(fast.isFast()).isTrue();
     assertThat(fast.parameters()).containsExactly(reference.parameters(), within(1e-5f));

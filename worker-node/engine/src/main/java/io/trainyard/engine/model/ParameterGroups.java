@@ -12,7 +12,7 @@ import org.nd4j.linalg.learning.config.IUpdater;
  * The groups in which DL4J updates a network's parameters, each at a multiple of the learning rate.
  * Asks DL4J only when the network learns, because that allocates the optimizer's state.
  */
-final class UpdaterGroups {
+final class ParameterGroups {
   private final MultiLayerNetwork network;
   private final double configuredRate;
   private @Nullable List<Group> groups;
@@ -20,7 +20,7 @@ final class UpdaterGroups {
   /**
    * @param configuredRate the learning rate from which the network's configuration was made
    */
-  UpdaterGroups(MultiLayerNetwork network, double configuredRate) {
+  ParameterGroups(MultiLayerNetwork network, double configuredRate) {
     this.network = network;
     this.configuredRate = configuredRate;
   }

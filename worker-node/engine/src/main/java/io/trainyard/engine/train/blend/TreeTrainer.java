@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Grows the trees of a training, for its owner or a helper, on the items of each network. */
-public final class TreeLearner {
+public final class TreeTrainer {
   /** For each row, a job holds 5 bytes of each input and 16 of each output. */
   private static final long MAX_BYTES_OF_ROWS = 128 << 20;
 
@@ -35,7 +35,7 @@ public final class TreeLearner {
     }
   }
 
-  public TreeLearner(TrainingJob training) {
+  public TreeTrainer(TrainingJob training) {
     NetworkLayout layout = training.layout();
     int folds = training.hyperparameters().folds();
     this.training = training;
@@ -71,12 +71,12 @@ public final class TreeLearner {
    *
    * @param stopped asked on the calling thread, about once for each tree
    */
-  public Optional<List<Trees>> learn(List<Job> jobs, BooleanSupplier stopped) throws IOException {
+  public Optional<List<Trees>> train(List<Job> jobs, BooleanSupplier stopped) throws IOException {
     return ComputeThreads.shared()
-        .map(jobs.size(), jobsAtOnce(), stopped, (i, relayed) -> learn(jobs.get(i), relayed));
+        .map(jobs.size(), jobsAtOnce(), stopped, (i, relayed) -> train(jobs.get(i), relayed));
   }
 
-  private Optional<Trees> learn(Job job, BooleanSupplier stopped) throws IOException {
+  private Optional<Trees> train(Job job, BooleanSupplier stopped) throws IOException {
     long seed = SeedMixer.mix(training.hyperparameters().seed(), job.fold());
     return grower.grow(job.kind(), items.get(job.fold()), seed, stopped);
   }

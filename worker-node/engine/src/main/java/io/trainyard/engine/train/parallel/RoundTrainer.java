@@ -1,8 +1,8 @@
 package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * helpers. It learns a share itself if no helper took it or its result is late, so no item is
  * skipped. Not thread-safe.
  */
-public final class LocalSgdLearner implements AutoCloseable {
+public final class RoundTrainer implements AutoCloseable {
 
-  private final LearningNetwork network;
-  private final ShareLearner learner;
+  private final TrainableNetwork network;
+  private final ShardTrainer learner;
   private final HelperWorkers helpers;
   private final PhaseTimer timer;
   private final LongSupplier ticker;
@@ -39,9 +39,9 @@ public final class LocalSgdLearner implements AutoCloseable {
   /**
    * @param timer receives the time for exchanging networks as part of the training
    */
-  public LocalSgdLearner(
-      LearningNetwork network,
-      ShareLearner learner,
+  public RoundTrainer(
+      TrainableNetwork network,
+      ShardTrainer learner,
       HelperWorkers helpers,
       PhaseTimer timer,
       LongSupplier ticker) {
@@ -59,7 +59,7 @@ public final class LocalSgdLearner implements AutoCloseable {
    * @param stopped called before each step except the first
    * @return the learned batches; empty if stopped, and then the network is as before the round
    */
-  public Optional<List<LearnedBatch>> learn(
+  public Optional<List<BatchMetrics>> train(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
     double usualRate = network.learningRate();
     try {
@@ -77,17 +77,17 @@ public final class LocalSgdLearner implements AutoCloseable {
     ahead = new Started(round, helpers.start(round, network.liveState()));
   }
 
-  private Optional<List<LearnedBatch>> learnAlone(Round round, BooleanSupplier stopped)
+  private Optional<List<BatchMetrics>> learnAlone(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    Optional<ShareMetrics> metrics = learner.learn(round, 0, stopped);
+    Optional<ShareMetrics> metrics = learner.train(round, 0, stopped);
     if (metrics.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
       adaptive.learnedAlone(ticker.getAsLong() - started, learner.typicalStepNanos());
     }
     return metrics.map(learned -> batches(round, List.of(learned)));
   }
 
-  private Optional<List<LearnedBatch>> learnShares(
+  private Optional<List<BatchMetrics>> learnShares(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
     long started = ticker.getAsLong();
     Buffers memory = copyStart();
@@ -124,15 +124,15 @@ public final class LocalSgdLearner implements AutoCloseable {
     if (buffers == null) {
       NetworkState copy =
           new NetworkState(
-              now.parameters().copy(), now.updater().copy(), now.iteration(), now.epoch());
+              now.parameters().copy(), now.optimizerState().copy(), now.iteration(), now.epoch());
       buffers = new Buffers(copy, new ParameterAverager(new AveragedNumbers(now).length()));
       return buffers;
     }
     NetworkState old = buffers.start();
     old.parameters().set(now.parameters());
-    old.updater().set(now.updater());
+    old.optimizerState().set(now.optimizerState());
     NetworkState start =
-        new NetworkState(old.parameters(), old.updater(), now.iteration(), now.epoch());
+        new NetworkState(old.parameters(), old.optimizerState(), now.iteration(), now.epoch());
     buffers = new Buffers(start, buffers.mean());
     return buffers;
   }
@@ -147,9 +147,9 @@ public final class LocalSgdLearner implements AutoCloseable {
     }
   }
 
-  private List<LearnedBatch> batches(Round round, List<ShareMetrics> shares) {
+  private List<BatchMetrics> batches(Round round, List<ShareMetrics> shares) {
     return IntStream.range(0, round.iterations())
-        .mapToObj(i -> LearnedBatch.ofShares(round, i, learner.itemsOf(round, i), shares))
+        .mapToObj(i -> BatchMetrics.ofShards(round, i, learner.batchSizeOf(round, i), shares))
         .toList();
   }
 }

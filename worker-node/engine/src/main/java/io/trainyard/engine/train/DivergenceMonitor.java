@@ -9,16 +9,16 @@ import java.util.Optional;
  * Decides whether a training has diverged, and keeps the network that then remains. Each check
  * returns an outcome only if the training must end. Not thread-safe.
  */
-final class DivergenceWatch implements AutoCloseable {
+final class DivergenceMonitor implements AutoCloseable {
   private final TrainingJob job;
   private final Network network;
-  private final TrainingTally tally;
+  private final ProgressTracker tally;
   private final EarlyStoppingMonitor earlyStopping;
   private final ExplosionDetector explosion;
   private final FallbackNetwork fallback;
 
-  DivergenceWatch(
-      TrainingJob job, Network network, TrainingTally tally, EarlyStoppingMonitor earlyStopping) {
+  DivergenceMonitor(
+      TrainingJob job, Network network, ProgressTracker tally, EarlyStoppingMonitor earlyStopping) {
     TrainingProgress from = job.startProgress();
     this.job = job;
     this.network = network;

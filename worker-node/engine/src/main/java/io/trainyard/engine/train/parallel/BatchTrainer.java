@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Learns shares with the engine's network. Not thread-safe. */
-public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
+public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private static final int MAX_SAMPLE_ITEMS = 4096;
 
   /** 16 MB. */
@@ -45,7 +45,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
    * @param hyperparameters of the run: the size of a whole batch, the seed, which determines the
    *     order of the items in each epoch, and the augmentation
    */
-  public WorkerShareLearner(
+  public BatchTrainer(
       Network network, SplitData training, Hyperparameters hyperparameters, PhaseTimer timer) {
     this.network = network;
     this.training = training;
@@ -68,12 +68,12 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   }
 
   @Override
-  public Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped)
+  public Optional<ShareMetrics> train(Round round, int share, BooleanSupplier stopped)
       throws IOException {
     if (!weighClasses(stopped)) {
       return Optional.empty();
     }
-    if (network.needsColumnsFitted()) {
+    if (network.needsInitFromData()) {
       // An open stream would keep a second window of chunks in memory.
       close();
       fitColumns(network, training);
@@ -115,7 +115,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private double learnStep(ShareStep step, ItemStream items) throws IOException {
     Batch part = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    return timer.time(TrainingPhase.TRAIN, () -> network.learn(part, step.parts()));
+    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(part, step.parts()));
   }
 
   /**
@@ -135,7 +135,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   }
 
   @Override
-  public int itemsOf(Round round, int iteration) {
+  public int batchSizeOf(Round round, int iteration) {
     long first = (round.firstIteration() + iteration) * batchSize;
     return (int) Math.min(batchSize, training.items() - first);
   }
@@ -147,7 +147,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   }
 
   /** The outputs for consecutive training items in their stored order, one after the other. */
-  public float[] answer(long first, int count) throws IOException {
+  public float[] predict(long first, int count) throws IOException {
     // An open stream would keep a second window of chunks in memory.
     close();
     int outputs = network.layout().target().outputs();
@@ -229,6 +229,6 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     try (ItemStream items = training.shuffled(network.hyperparameters().seed(), 1)) {
       items.next(sample);
     }
-    network.fitColumns(sample);
+    network.initFromData(sample);
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.train.EarlyStoppingMonitor;
 import io.trainyard.engine.train.LossCurve;
 import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.ProgressTracker;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.StopSignal;
@@ -15,9 +16,8 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
-import io.trainyard.engine.train.TrainingTally;
+import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.LearnedBatch;
 import io.trainyard.engine.train.parallel.WorkerCounts;
 import java.io.IOException;
 import java.util.Comparator;
@@ -35,18 +35,18 @@ import org.jspecify.annotations.Nullable;
  * Runs a training with folds on the calling thread. Its listener sees one training, whose figures
  * are the means over the folds. It moves, is steered and can be copied only between segments.
  */
-public final class FoldTraining implements RunningTraining {
+public final class CrossValidationLoop implements RunningTraining {
   /** With more parameters in all folds, the heap has no room for folds that go ahead. */
-  private static final long MAX_PARAMETERS_AHEAD = FoldLearner.MAX_PARAMETERS / 2;
+  private static final long MAX_PARAMETERS_AHEAD = FoldTrainer.MAX_PARAMETERS / 2;
 
   private final TrainingJob job;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
-  private final FoldLearner learner;
+  private final FoldTrainer learner;
   private final FoldQueue queue;
   private final LossCurve curve;
   private final EarlyStoppingMonitor earlyStopping;
-  private final TrainingTally tally;
+  private final ProgressTracker tally;
   private final WorkerCounts workers;
   private final FallbackFolds fallback;
   private final Stopwatch watch;
@@ -55,12 +55,12 @@ public final class FoldTraining implements RunningTraining {
   private Set<String> lastWorkers = Set.of();
   private double epochSeconds;
 
-  public FoldTraining(
+  public CrossValidationLoop(
       TrainingJob job,
       TrainingListener listener,
       StopSignal stop,
       SteeringSource steering,
-      FoldLearner learner,
+      FoldTrainer learner,
       FoldWorkers others,
       LongSupplier ticker) {
     TrainingProgress from = job.startProgress();
@@ -71,7 +71,7 @@ public final class FoldTraining implements RunningTraining {
     this.queue = new FoldQueue(learner, others);
     this.curve = new LossCurve(learner.plan().items(), learner.plan().batchSize());
     this.earlyStopping = new EarlyStoppingMonitor(job, null);
-    this.tally = new TrainingTally(job, earlyStopping, curve, listener, steering);
+    this.tally = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.workers = new WorkerCounts(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
     this.watch = new Stopwatch(ticker, 0);
@@ -166,7 +166,7 @@ public final class FoldTraining implements RunningTraining {
   private FoldJob.@Nullable Segment likelyAfter(FoldJob.Segment segment) {
     FoldJob.Segment next = segmentFrom(segment.to(), Long.MAX_VALUE);
     boolean predictable = earlyStopping.earliestStop(tally.epochsDone()).isEmpty();
-    boolean fits = learner.folds().size() * job.layout().parameters() <= MAX_PARAMETERS_AHEAD;
+    boolean fits = learner.folds().size() * job.layout().parameterCount() <= MAX_PARAMETERS_AHEAD;
     boolean ends = segment.to() == segment.epochs() * learner.plan().iterationsPerEpoch();
     return predictable && fits && !ends ? next : null;
   }
@@ -202,13 +202,13 @@ public final class FoldTraining implements RunningTraining {
 
   private void count(FoldMeans means, double seconds) {
     long from = means.segment().from();
-    List<LearnedBatch> batches =
+    List<BatchMetrics> batches =
         LongStream.range(from, means.segment().to()).mapToObj(means::batchAt).toList();
     timer.add(TrainingPhase.TRAIN, Math.round(seconds * 1e9));
     curve.startAt(0);
     curve.roundEnded(batches, seconds);
     int epochs = 0;
-    for (LearnedBatch batch : batches) {
+    for (BatchMetrics batch : batches) {
       tally.count(batch);
       epochSeconds += seconds / batches.size();
       if (tally.iterationsLeftInEpoch() == 0) {
@@ -219,9 +219,9 @@ public final class FoldTraining implements RunningTraining {
   }
 
   private TrainingOutcome test() throws IOException {
-    FoldModel model = new FoldModel(job, learner.folds(), folds);
+    FoldEnsemble model = new FoldEnsemble(job, learner.folds(), folds);
     if (model.bestEpoch().filter(best -> best < tally.epochsDone()).isPresent()) {
-      listener.lastStateEnds(this);
+      listener.beforeBestEpochRestored(this);
     }
     listener.phaseStarted(TrainingPhase.TEST);
     Optional<TrainingOutcome.Finished> finished = model.test(this, listener, stopSignal, timer);

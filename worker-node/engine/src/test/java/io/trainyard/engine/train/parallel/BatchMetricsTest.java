@@ -6,22 +6,22 @@ import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LearnedBatchTest {
+class BatchMetricsTest {
   /** The owner has 8 items of each batch of 128. */
   private static final Round ROUND = new Round(1, 0, List.of(8, 120), List.of(0.001), false);
 
   @Test
   void theAccuracyIsThatOfAllSharesByTheirItems() {
-    assertThat(LearnedBatch.ofShares(ROUND, 0, 128, List.of(share(2, 0.5), share(0, 1))))
-        .isEqualTo(new LearnedBatch(128, 0.125, ScoreMetric.ACCURACY.of(124 / 128.0)));
+    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), share(0, 1))))
+        .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(124 / 128.0)));
   }
 
   @Test
   void aShareWithoutAScoreCountsOnlyForTheLoss() {
     ShareMetrics unscored = ShareMetrics.ofLosses(new double[] {0});
 
-    assertThat(LearnedBatch.ofShares(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))
-        .isEqualTo(new LearnedBatch(128, 0.125, ScoreMetric.ACCURACY.of(0.5)));
+    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))
+        .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(0.5)));
   }
 
   private static ShareMetrics share(double loss, double accuracy) {

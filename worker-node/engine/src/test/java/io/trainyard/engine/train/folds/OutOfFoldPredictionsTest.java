@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class FoldAnswersTest {
+class OutOfFoldPredictionsTest {
   @Test
   void eachHalfKeepsTheAnswersOfTheEpochThatWasBestForTheOther() {
     TrainingJob job = SmallJobs.of(41, new Hyperparameters(6, 32, 0.05, 1, Map.of("folds", 3)));
     Fold fold = Fold.allOf(job).get(0);
-    FoldAnswers answers = new FoldAnswers(fold, job.layout().target(), true, null);
+    OutOfFoldPredictions answers =
+        new OutOfFoldPredictions(fold, job.layout().target(), true, null);
     Batch all = new Batch(fold.sample().size(), new int[0]);
     fold.sample().forEach(item -> all.add(new float[0]));
 
@@ -37,7 +38,7 @@ class FoldAnswersTest {
         answers.stateOf(
             TrainingSnapshot.of(FoldState.NOTHING, FoldState.NOTHING, TrainingProgress.NONE), null);
     assertThat(state.progress().halves()).extracting(BestEpoch::epoch).containsExactly(1, 2);
-    List<HeldOutAnswer> kept = fold.heldOut(state.answers().toArray(), 3, item -> true);
+    List<HeldOutAnswer> kept = fold.heldOut(state.predictions().toArray(), 3, item -> true);
     assertThat(job.layout().target().evaluate(kept).score().value()).isZero();
   }
 }

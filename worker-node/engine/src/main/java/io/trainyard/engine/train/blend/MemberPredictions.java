@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
  * @param boosted for each of the {@link #counts}, as far as they are needed
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
-record MemberAnswers(HeldOutAnswer ofNetwork, float[] wanted, float[][] boosted, float[] forest) {
+record MemberPredictions(
+    HeldOutAnswer ofNetwork, float[] wanted, float[][] boosted, float[] forest) {
   static final int STAGES = 7;
 
   /** From one stage to the next. */
@@ -30,7 +31,7 @@ record MemberAnswers(HeldOutAnswer ofNetwork, float[] wanted, float[][] boosted,
     return List.of(ofNetwork.answer(), boosted[stage], forest);
   }
 
-  HeldOutAnswer mixed(MemberChoice choice) {
+  HeldOutAnswer mixed(BlendWeights choice) {
     List<float[]> members = at(choice.stage());
     float[] weights = choice.weights();
     float[] mean = new float[wanted.length];

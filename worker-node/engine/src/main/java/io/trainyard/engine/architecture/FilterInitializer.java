@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * show little but the level of a smooth recording. So most of these have the mean 0, and each is
  * scaled until its outputs for the training items have the mean 0 and the deviation 1.
  */
-record FirstFilters(ItemShape item, int kernel, Random random) {
+record FilterInitializer(ItemShape item, int kernel, Random random) {
   private static final int PATCHES = 1000;
 
   /** One filter in so many keeps its mean, and so sees the level. */

@@ -1,14 +1,14 @@
 package io.trainyard.node.simulation;
 
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.ShareLearner;
+import io.trainyard.engine.train.parallel.ShardTrainer;
 import io.trainyard.engine.train.parallel.ShareMetrics;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Learns shares with a {@link VirtualNetwork}. */
-final class VirtualShareLearner implements ShareLearner {
+final class VirtualShardTrainer implements ShardTrainer {
   private static final int BATCH = 16;
 
   private final VirtualNetwork network;
@@ -17,13 +17,13 @@ final class VirtualShareLearner implements ShareLearner {
   /**
    * @param compute lets the time for an iteration of a round pass
    */
-  VirtualShareLearner(VirtualNetwork network, Consumer<Round> compute) {
+  VirtualShardTrainer(VirtualNetwork network, Consumer<Round> compute) {
     this.network = network;
     this.compute = compute;
   }
 
   @Override
-  public Optional<ShareMetrics> learn(Round round, int share, BooleanSupplier stopped) {
+  public Optional<ShareMetrics> train(Round round, int share, BooleanSupplier stopped) {
     for (int i = 0; i < round.iterations(); i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
@@ -36,7 +36,7 @@ final class VirtualShareLearner implements ShareLearner {
   }
 
   @Override
-  public int itemsOf(Round round, int iteration) {
+  public int batchSizeOf(Round round, int iteration) {
     return BATCH;
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * that these very items have chosen as the best would be too good. So each half of the items keeps
  * those of the epoch that was best for the other half. Not thread-safe.
  */
-final class FoldAnswers {
+final class OutOfFoldPredictions {
   /** Fewer items would choose an epoch by chance, so the last one is taken. */
   private static final int MIN_ITEMS_TO_CHOOSE_EPOCH = 5;
 
@@ -28,15 +28,15 @@ final class FoldAnswers {
   private List<BestEpoch> halves = List.of();
   private int next;
 
-  FoldAnswers(Fold fold, Target target, boolean keepsBest, @Nullable FoldState start) {
+  OutOfFoldPredictions(Fold fold, Target target, boolean keepsBest, @Nullable FoldState start) {
     this.fold = fold;
     this.target = target;
     this.keepsBest = keepsBest;
     this.latest = new float[fold.sample().size() * target.outputs()];
     this.kept = new float[latest.length];
-    if (start != null && start.answers().length() > 0) {
+    if (start != null && start.predictions().length() > 0) {
       halves = start.hasBest() ? start.progress().halves() : List.of();
-      start.answers().get(0, kept, kept.length);
+      start.predictions().get(0, kept, kept.length);
     }
   }
 
@@ -90,7 +90,7 @@ final class FoldAnswers {
     return new FoldState(
         new FoldProgress(training.progress().withoutDetails(), halves, kept.length, losses),
         training.network().parameters(),
-        training.network().updater(),
+        training.network().optimizerState(),
         Objects.requireNonNullElse(training.bestParameters(), FoldState.NOTHING),
         FloatArray.of(kept));
   }

@@ -8,11 +8,11 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Lets the small networks of folds answer at the same time; large ones fill the threads alone. */
-public final class SideBySide {
+public final class ParallelInference {
   /** Of the working memory of all networks, which the heap then has to hold at once. */
   private static final long MAX_BYTES = 48 << 20;
 
-  private SideBySide() {}
+  private ParallelInference() {}
 
   /**
    * Returns the results in the order of the networks.

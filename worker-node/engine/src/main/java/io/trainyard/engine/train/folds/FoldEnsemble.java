@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Puts the model of a training together from its folds, and tests it. */
-record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
+record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
   /**
    * The mean of the epochs whose networks the folds keep; empty if these are simply the last ones.
    * It is rounded down, so it is the last epoch only if that is the best one of all folds.
@@ -57,7 +57,7 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
       }
       pooled.sort(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index));
       test =
-          job.learnsTest()
+          job.trainsOnTestSplit()
               ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())
               : evaluators
                   .apply(networks)
@@ -76,9 +76,9 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
   /** A continued training can be steered to end before its first epoch has given answers. */
   private List<HeldOutAnswer> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
     Target target = job.layout().target();
-    float[] kept = states.get(fold.number()).answers().toArray();
+    float[] kept = states.get(fold.number()).predictions().toArray();
     if (kept.length == 0) {
-      FoldAnswers late = new FoldAnswers(fold, target, false, null);
+      OutOfFoldPredictions late = new OutOfFoldPredictions(fold, target, false, null);
       ofFold
           .evaluate(fold.validation(), TrainingPhase.TEST, late::add)
           .ifPresent(complete -> late.epochDone(1));
@@ -89,7 +89,7 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
 
   private Network network(FoldState fold, RunningTraining training) {
     Network network = Network.initialise(job.layout(), training.hyperparameters());
-    network.restoreParameters(fold.kept());
+    network.restoreParameters(fold.modelParameters());
     return network;
   }
 

@@ -13,49 +13,49 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * optimizer's state is first needed, and DL4J's arrays are out of date from then on. Not
  * thread-safe.
  */
-final class NetworkNumbers {
+final class ParameterStore {
   /** 12 MB with Adam's moments. */
   private static final int MAX_PARAMETERS_IN_HEAP = 1_000_000;
 
   private final MultiLayerNetwork network;
   private final boolean moves;
   private FloatArray parameters;
-  private @Nullable FloatArray state;
+  private @Nullable FloatArray optimizerState;
 
   /**
    * @param fast false if DL4J computes with the numbers
    */
-  NetworkNumbers(MultiLayerNetwork network, boolean fast) {
+  ParameterStore(MultiLayerNetwork network, boolean fast) {
     this.network = network;
     this.moves = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
     this.parameters = of(network.params());
   }
 
   /** Numbers in the heap that begin with those of the network, and go beyond them. */
-  NetworkNumbers(MultiLayerNetwork network, int count, int moments) {
+  ParameterStore(MultiLayerNetwork network, int count, int moments) {
     this.network = network;
     this.moves = false;
     this.parameters = FloatArray.of(Arrays.copyOf(of(network.params()).toArray(), count));
-    this.state = FloatArray.zeros(count * moments);
+    this.optimizerState = FloatArray.zeros(count * moments);
   }
 
-  /** Valid until the first call of {@link #state}. */
+  /** Valid until the first call of {@link #optimizerState}. */
   FloatArray parameters() {
     checkNotReleased();
     return parameters;
   }
 
   /** The first call allocates it. */
-  FloatArray state() {
+  FloatArray optimizerState() {
     checkNotReleased();
-    if (state == null) {
-      state = of(network.getUpdater().getStateViewArray());
+    if (optimizerState == null) {
+      optimizerState = of(network.getUpdater().getStateViewArray());
       if (moves) {
-        state = FloatArray.of(state.toArray());
+        optimizerState = FloatArray.of(optimizerState.toArray());
         parameters = FloatArray.of(parameters.toArray());
       }
     }
-    return state;
+    return optimizerState;
   }
 
   /** The addresses are kept here, so ND4J cannot notice a use of freed memory. */

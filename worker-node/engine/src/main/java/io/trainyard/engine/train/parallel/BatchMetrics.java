@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param loss its mean cross-entropy before the step
  * @param score before the step; null if it was not measured
  */
-public record LearnedBatch(int items, double loss, @Nullable Score score) {
+public record BatchMetrics(int items, double loss, @Nullable Score score) {
   /**
    * Weights the metrics of the shares by their items. One share would not do for all: a worker with
    * a few items of each batch has noisy gradients, and so a worse network than the others.
    */
-  static LearnedBatch ofShares(Round round, int iteration, int items, List<ShareMetrics> shares) {
+  static BatchMetrics ofShards(Round round, int iteration, int items, List<ShareMetrics> shares) {
     if (shares.size() == 1) {
       ShareMetrics whole = shares.get(0);
-      return new LearnedBatch(items, whole.losses()[iteration], whole.scoreAt(iteration));
+      return new BatchMetrics(items, whole.losses()[iteration], whole.scoreAt(iteration));
     }
     double lossSum = 0;
     double scoreSum = 0;
@@ -35,7 +35,7 @@ public record LearnedBatch(int items, double loss, @Nullable Score score) {
         scoredItems += count;
       }
     }
-    return new LearnedBatch(
+    return new BatchMetrics(
         items, lossSum / items, metric == null ? null : metric.of(scoreSum / scoredItems));
   }
 }
