@@ -1,5 +1,7 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.AuditCommand;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.compare.CompareCommand;
 import io.trainyard.cli.dataset.DatasetCommand;
 import io.trainyard.cli.encoder.EncoderCommand;
@@ -19,6 +21,7 @@ import io.trainyard.cli.run.RunShowCommand;
 import io.trainyard.cli.run.RunTagCommand;
 import io.trainyard.cli.run.SteerCommand;
 import io.trainyard.cli.search.SearchCommand;
+import io.trainyard.cli.token.TokenCommand;
 import io.trainyard.cli.train.CloneCommand;
 import io.trainyard.cli.train.ContinueCommand;
 import io.trainyard.cli.train.RetryCommand;

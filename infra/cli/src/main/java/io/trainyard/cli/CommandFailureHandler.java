@@ -1,5 +1,8 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;

@@ -1,5 +1,6 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.command.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,6 +1,7 @@
 package io.trainyard.cli;
 
 import io.trainyard.cli.cluster.BackupCommand;
+import io.trainyard.cli.cluster.ChosenCluster;
 import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.InterruptedWorkStrategy;
 import io.trainyard.cli.cluster.JoinCommand;
@@ -14,7 +15,14 @@ import io.trainyard.cli.cluster.StatusCommand;
 import io.trainyard.cli.cluster.StorageCommand;
 import io.trainyard.cli.cluster.UnshareCommand;
 import io.trainyard.cli.cluster.UpCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.FilePatterns;
+import io.trainyard.cli.command.ProgramVersion;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.doctor.DoctorCommand;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.window.DesktopCommand;
 import io.trainyard.cli.worker.WorkerCommand;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.localcluster.home.ClusterKind;

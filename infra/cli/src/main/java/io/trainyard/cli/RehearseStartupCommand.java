@@ -1,7 +1,12 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.cluster.ChosenCluster;
 import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.UpCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.window.DesktopCommand;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.ClusterKind;

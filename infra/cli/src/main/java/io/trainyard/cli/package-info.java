@@ -1,4 +1,4 @@
-/** The commands of {@code trainyard} and what they share. */
+/** The entry point of {@code trainyard}, which assembles the commands of the packages below. */
 @NullMarked
 package io.trainyard.cli;
 

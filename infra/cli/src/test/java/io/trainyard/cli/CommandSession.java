@@ -1,5 +1,6 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.terminal.Console;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;

@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.cli.terminal.Console;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

@@ -2,8 +2,8 @@ package io.trainyard.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.trainyard.cli.Console;
 import io.trainyard.cli.Main;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.BufferedReader;

@@ -97,6 +97,19 @@ class ArchitectureTest {
   static final ArchRule thePackagesOfTheEngineFormNoCircle =
       SlicesRuleDefinition.slices().matching("io.trainyard.engine.(*)..").should().beFreeOfCycles();
 
+  @ArchTest
+  static final ArchRule thePackagesOfTheCommandLineFormNoCircle =
+      SlicesRuleDefinition.slices().matching("io.trainyard.cli.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule noCommandUsesTheEntryPointOfTheCommandLine =
+      noClasses()
+          .that()
+          .resideInAPackage("io.trainyard.cli.*..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.trainyard.cli");
+
   /** The control center reads its charts from Kafka itself. */
   @ArchTest
   static final ArchRule onlyTheStoresUseTheDrivers =

@@ -2,8 +2,8 @@ package io.trainyard.guard;
 
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
-import io.trainyard.cli.Console;
 import io.trainyard.cli.Main;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.api.Route;
 import io.trainyard.node.config.NodeConfig;
 import java.io.BufferedReader;

@@ -1,7 +1,7 @@
 package io.trainyard.tools;
 
-import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.CommandProvider;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.tools.bench.BenchCommand;
 import io.trainyard.tools.soak.SoakCommand;
 import java.util.List;

@@ -1,9 +1,7 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;

@@ -1,8 +1,7 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.control.InterruptedWork;

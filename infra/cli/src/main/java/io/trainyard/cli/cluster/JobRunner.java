@@ -1,6 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.Console;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;

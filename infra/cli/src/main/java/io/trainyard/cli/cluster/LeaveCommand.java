@@ -1,6 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.Console;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.sharing.Guest;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;

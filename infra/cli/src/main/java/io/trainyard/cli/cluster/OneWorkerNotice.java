@@ -1,6 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ClusterAccess;
+import io.trainyard.cli.command.ClusterAccess;
 import io.trainyard.localcluster.SystemRequirements;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,8 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.Console;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.control.SupervisorOptions;

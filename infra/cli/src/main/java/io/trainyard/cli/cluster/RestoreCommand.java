@@ -1,9 +1,7 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.ProcessCommand;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Job;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.Console;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.StatusWatch;
 import io.trainyard.localcluster.control.SupervisorClient;

@@ -1,8 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.ProcessCommand;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.io.IOException;
 import picocli.CommandLine.Command;

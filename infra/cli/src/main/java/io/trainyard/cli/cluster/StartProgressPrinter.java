@@ -1,8 +1,8 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.Console;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;

@@ -1,11 +1,8 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.LocalClusterAccess;
-import io.trainyard.cli.ProcessCommand;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.compose.ComposeClusterAccess;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerList;

@@ -1,10 +1,9 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;

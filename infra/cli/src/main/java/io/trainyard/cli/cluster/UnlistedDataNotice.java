@@ -1,6 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.Console;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;

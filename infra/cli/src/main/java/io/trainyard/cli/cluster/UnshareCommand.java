@@ -1,7 +1,6 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.LocalSecrets;
 import io.trainyard.localcluster.control.SupervisorClient;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.trainyard.cli.compare;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.Comparison;

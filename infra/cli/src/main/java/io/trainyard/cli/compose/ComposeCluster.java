@@ -1,8 +1,8 @@
 package io.trainyard.cli.compose;
 
-import io.trainyard.cli.Console;
-import io.trainyard.cli.UsageException;
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.WorkerView;

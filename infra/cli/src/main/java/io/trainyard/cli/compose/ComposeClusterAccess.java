@@ -1,7 +1,7 @@
 package io.trainyard.cli.compose;
 
-import io.trainyard.cli.ClusterAccess;
-import io.trainyard.cli.Console;
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.FilePatterns;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.FilePatterns;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.dataset.EditedTable.Row;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.AddedFile;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import java.util.Arrays;

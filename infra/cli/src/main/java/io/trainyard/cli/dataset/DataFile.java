@@ -1,8 +1,8 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;

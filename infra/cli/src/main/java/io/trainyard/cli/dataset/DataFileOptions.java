@@ -1,6 +1,6 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TransferProgressLine;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.CommandGroup;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -1,7 +1,7 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.dataset.DatasetList;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.UploadOptions;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
 import io.trainyard.contract.dataset.ImportNote;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Csv;
 import java.io.BufferedReader;
 import java.io.IOException;

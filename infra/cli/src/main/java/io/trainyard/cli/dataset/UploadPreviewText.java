@@ -1,6 +1,6 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;

@@ -1,11 +1,11 @@
 package io.trainyard.cli.doctor;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.DesktopCommand;
-import io.trainyard.cli.ProcessCommand;
-import io.trainyard.cli.ProgramVersion;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.cluster.ChosenCluster;
+import io.trainyard.cli.cluster.ProcessCommand;
+import io.trainyard.cli.command.ProgramVersion;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.window.DesktopCommand;
 import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorChecks;
 import io.trainyard.localcluster.doctor.DoctorFinding;

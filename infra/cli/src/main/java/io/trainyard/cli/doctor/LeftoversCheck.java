@@ -1,7 +1,7 @@
 package io.trainyard.cli.doctor;
 
-import io.trainyard.cli.Console;
 import io.trainyard.cli.cluster.UnlistedDataNotice;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.control.LocalClusterStatus;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.encoder;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.EncoderView;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.trainyard.cli.encoder;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.CommandGroup;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.CommandGroup;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.encoder.Encoder;
 import java.util.Locale;
 import picocli.CommandLine;

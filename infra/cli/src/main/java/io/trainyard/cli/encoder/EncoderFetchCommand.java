@@ -1,8 +1,8 @@
 package io.trainyard.cli.encoder;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;

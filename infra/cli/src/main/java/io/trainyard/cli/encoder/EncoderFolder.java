@@ -1,6 +1,6 @@
 package io.trainyard.cli.encoder;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;

@@ -1,9 +1,9 @@
 package io.trainyard.cli.encoder;
 
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.EncodersClient;
 import io.trainyard.contract.encoder.DownloadRetry;
 import io.trainyard.contract.encoder.Encoder;

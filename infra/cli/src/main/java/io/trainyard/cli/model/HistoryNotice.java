@@ -1,6 +1,6 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.model.ModelView;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.model.ModelView;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.EnumNames;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.EnumNames;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;

@@ -1,8 +1,8 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.NewFileCheck;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.model.ModelView;
 import java.nio.file.Path;

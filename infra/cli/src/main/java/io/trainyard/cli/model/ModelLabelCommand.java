@@ -1,7 +1,7 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelView;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import java.nio.file.Path;

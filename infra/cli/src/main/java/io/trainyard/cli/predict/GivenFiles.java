@@ -1,7 +1,7 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.TextFiles;

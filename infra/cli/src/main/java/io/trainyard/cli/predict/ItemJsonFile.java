@@ -1,7 +1,7 @@
 package io.trainyard.cli.predict;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;

@@ -1,10 +1,10 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.EnumNames;
-import io.trainyard.cli.JsonLinesCommand;
-import io.trainyard.cli.NewFileCheck;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.EnumNames;
+import io.trainyard.cli.command.JsonLinesCommand;
+import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.Proposals;
 import io.trainyard.client.TransferProgress;

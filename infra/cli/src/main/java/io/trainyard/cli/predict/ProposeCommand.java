@@ -1,9 +1,9 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.NewFileCheck;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.FileToClassify;

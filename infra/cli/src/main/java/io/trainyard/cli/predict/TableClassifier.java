@@ -1,8 +1,8 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.ModelsClient;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.RunView;

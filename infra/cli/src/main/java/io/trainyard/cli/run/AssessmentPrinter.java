@@ -1,7 +1,7 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.run.Hyperparameters;
 
 /** Warns about a learning rate with which training usually diverges. It is still used. */

@@ -1,7 +1,7 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;

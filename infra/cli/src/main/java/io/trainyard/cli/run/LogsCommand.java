@@ -1,8 +1,8 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.JsonLinesCommand;
 import io.trainyard.cli.await.FutureWait;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.JsonLinesCommand;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.EventStream;

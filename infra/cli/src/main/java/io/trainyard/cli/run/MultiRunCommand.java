@@ -1,7 +1,7 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.JsonLinesCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.JsonLinesCommand;
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;

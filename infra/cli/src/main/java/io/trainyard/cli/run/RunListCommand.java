@@ -1,10 +1,10 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.EnumNames;
-import io.trainyard.cli.ModelTypeNames;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.EnumNames;
+import io.trainyard.cli.command.ModelTypeNames;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.client.DatasetNames;

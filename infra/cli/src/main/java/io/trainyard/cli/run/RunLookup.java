@@ -1,6 +1,6 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;

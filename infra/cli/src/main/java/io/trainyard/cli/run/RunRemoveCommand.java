@@ -1,6 +1,6 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.TrainyardClient;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.VerdictSentences;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.AnnotateRequest;

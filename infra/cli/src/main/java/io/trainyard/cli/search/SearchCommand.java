@@ -1,9 +1,9 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.cluster.OneWorkerNotice;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.InterruptionNotice;
 import io.trainyard.cli.train.PreparationView;

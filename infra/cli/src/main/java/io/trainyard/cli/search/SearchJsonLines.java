@@ -1,7 +1,7 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.ModelTypeNames;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ModelTypeNames;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.train.AnyModelType;
 import io.trainyard.cli.train.HyperparameterOptions;
 import io.trainyard.contract.codec.Words;

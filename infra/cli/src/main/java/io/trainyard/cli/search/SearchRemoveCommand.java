@@ -1,6 +1,6 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.SearchesClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;

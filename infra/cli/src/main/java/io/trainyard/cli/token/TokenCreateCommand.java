@@ -1,10 +1,10 @@
 package io.trainyard.cli.token;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.HistoryNotice;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.ModelView;

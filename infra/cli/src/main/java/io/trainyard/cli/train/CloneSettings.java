@@ -1,6 +1,6 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.contract.run.ContinueRequest;
 import java.util.concurrent.Callable;

@@ -1,8 +1,8 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.dataset.DatasetText;
 import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.StoreAnswer;
 

@@ -1,6 +1,6 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.RunLookup;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;

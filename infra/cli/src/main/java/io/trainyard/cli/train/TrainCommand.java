@@ -1,8 +1,8 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.UsageException;
 import io.trainyard.cli.cluster.OneWorkerNotice;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.client.TrainyardClient;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.ModelTypeNames;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ModelTypeNames;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.dataset.DataFileOptions;
 import io.trainyard.contract.codec.Words;

@@ -1,10 +1,10 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.RunResultText;
 import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.run.RunWorkersText;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.run.RunError;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;

@@ -1,6 +1,6 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,9 +1,9 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.LogView;
 import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.run.RunWorkersText;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;

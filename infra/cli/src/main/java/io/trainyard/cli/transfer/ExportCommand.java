@@ -1,14 +1,14 @@
 package io.trainyard.cli.transfer;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.NewFileCheck;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.HistoryNotice;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.Export;
 import io.trainyard.client.TrainyardClient;

@@ -1,10 +1,10 @@
 package io.trainyard.cli.transfer;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedDataset;

@@ -1,9 +1,9 @@
 package io.trainyard.cli.worker;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.ProcessCommand;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.cluster.ChosenCluster;
+import io.trainyard.cli.cluster.ProcessCommand;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import java.util.ArrayList;

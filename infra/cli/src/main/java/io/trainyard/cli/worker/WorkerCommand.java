@@ -1,10 +1,10 @@
 package io.trainyard.cli.worker;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.CommandGroup;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.cluster.ChosenCluster;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.CommandGroup;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -1,8 +1,8 @@
 package io.trainyard.cli.worker;
 
-import io.trainyard.cli.ChosenCluster;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.ProcessCommand;
+import io.trainyard.cli.cluster.ChosenCluster;
+import io.trainyard.cli.cluster.ProcessCommand;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.control.SupervisorClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;

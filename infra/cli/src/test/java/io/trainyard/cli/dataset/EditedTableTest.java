@@ -3,7 +3,7 @@ package io.trainyard.cli.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Csv;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -2,9 +2,9 @@ package io.trainyard.cli.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.cli.Console;
 import io.trainyard.cli.ExampleSearches;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.ScoreMetric;

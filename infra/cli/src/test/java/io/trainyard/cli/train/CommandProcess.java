@@ -1,10 +1,10 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.ClientCommands;
-import io.trainyard.cli.ClusterAccess;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.Console;
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.trainyard.tools.bench;
 
-import io.trainyard.cli.ClusterCommand;
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.localcluster.install.Installation;

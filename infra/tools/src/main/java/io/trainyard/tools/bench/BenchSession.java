@@ -1,8 +1,8 @@
 package io.trainyard.tools.bench;
 
-import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;

@@ -1,9 +1,9 @@
 package io.trainyard.tools.bench;
 
-import io.trainyard.cli.DesktopCommand;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
+import io.trainyard.cli.window.DesktopCommand;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;

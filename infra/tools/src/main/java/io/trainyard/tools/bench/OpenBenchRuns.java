@@ -1,6 +1,6 @@
 package io.trainyard.tools.bench;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;

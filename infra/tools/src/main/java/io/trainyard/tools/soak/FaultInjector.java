@@ -1,6 +1,6 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.process.ProcessIdentity;

@@ -1,9 +1,9 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.Console;
-import io.trainyard.cli.LocalClusterAccess;
 import io.trainyard.cli.cluster.DownCommand;
+import io.trainyard.cli.cluster.LocalClusterAccess;
 import io.trainyard.cli.cluster.LocalClusterStartup;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.internal.file.PatientFiles;

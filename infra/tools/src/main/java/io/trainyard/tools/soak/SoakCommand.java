@@ -1,8 +1,8 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.Console;
-import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.UsageException;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,8 +1,8 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.contract.error.ErrorCode;

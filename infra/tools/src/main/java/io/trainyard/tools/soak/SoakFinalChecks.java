@@ -1,7 +1,7 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.WorkerView;

@@ -1,6 +1,6 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.AuditText;
+import io.trainyard.cli.cluster.AuditText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;

@@ -1,5 +1,8 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.cluster.AuditReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;

@@ -1,5 +1,6 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
+import io.trainyard.cli.terminal.Console;
 import java.util.concurrent.Callable;
 
 /** A command that starts, stops or inspects processes on this computer. */

@@ -1,5 +1,6 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;

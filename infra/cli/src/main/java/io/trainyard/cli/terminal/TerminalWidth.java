@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.terminal;
 
 import io.trainyard.localcluster.windows.WindowsConsole;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;

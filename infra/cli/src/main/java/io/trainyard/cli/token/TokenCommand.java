@@ -1,8 +1,7 @@
-package io.trainyard.cli;
+package io.trainyard.cli.token;
 
-import io.trainyard.cli.token.TokenCreateCommand;
-import io.trainyard.cli.token.TokenListCommand;
-import io.trainyard.cli.token.TokenRevokeCommand;
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.command.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,7 +20,7 @@ public final class TokenCommand implements Callable<Integer> {
     this.context = context;
   }
 
-  static CommandLine with(CommandContext context) {
+  public static CommandLine with(CommandContext context) {
     return new CommandLine(new TokenCommand(context))
         .addSubcommand(new TokenCreateCommand(context))
         .addSubcommand(new TokenListCommand(context))

@@ -1,7 +1,8 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.AuditReport.Violation;
 import io.trainyard.contract.cluster.AuditReport.WaitingRun;

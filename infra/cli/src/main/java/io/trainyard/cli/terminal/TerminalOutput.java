@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.terminal;
 
 import io.trainyard.cli.text.LineWrapper;
 import io.trainyard.cli.text.Style;

@@ -1,5 +1,8 @@
-package io.trainyard.cli;
+package io.trainyard.cli.window;
 
+import io.trainyard.cli.cluster.ChosenCluster;
+import io.trainyard.cli.cluster.ProcessCommand;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
@@ -59,7 +62,7 @@ public final class DesktopCommand extends ProcessCommand {
   }
 
   /** Opens each page once without a display, so that the JVM writes its class archive. */
-  int createClassArchive() throws IOException, InterruptedException {
+  public int createClassArchive() throws IOException, InterruptedException {
     return open(HEADLESS_DISPLAY, "--rehearse").awaitEnd(System.out, REHEARSAL_LIMIT);
   }
 

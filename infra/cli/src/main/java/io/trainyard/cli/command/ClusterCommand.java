@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import io.trainyard.cli.text.Table;
 import java.util.List;

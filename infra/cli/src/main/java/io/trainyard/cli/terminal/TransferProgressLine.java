@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.terminal;
 
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TransferProgress;

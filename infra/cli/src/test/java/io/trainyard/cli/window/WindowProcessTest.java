@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
 import java.nio.file.Path;
 import java.util.Optional;

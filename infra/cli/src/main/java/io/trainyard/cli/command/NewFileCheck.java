@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

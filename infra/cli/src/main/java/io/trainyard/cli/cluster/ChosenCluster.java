@@ -1,6 +1,9 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.compose.ComposeClusterAccess;
+import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.home.ClusterKind;
 import java.nio.file.Path;
@@ -28,7 +31,7 @@ public final class ChosenCluster implements ClusterAccess {
     return of(console, ClusterKind.BOX);
   }
 
-  static ChosenCluster of(Console console, ClusterKind kind) {
+  public static ChosenCluster of(Console console, ClusterKind kind) {
     ChosenCluster cluster = new ChosenCluster(console);
     cluster.choose(kind);
     return cluster;
@@ -41,7 +44,7 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   /** Passes the choice of the command line on to a child process with this environment. */
-  void exportTo(Map<String, String> environment) {
+  public void exportTo(Map<String, String> environment) {
     if (selected != null) {
       environment.put(ClusterKind.VARIABLE, selected.name().toLowerCase(Locale.ROOT));
     }

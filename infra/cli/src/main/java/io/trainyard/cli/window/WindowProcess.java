@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.window;
 
 import java.io.IOException;
 import java.io.InputStream;

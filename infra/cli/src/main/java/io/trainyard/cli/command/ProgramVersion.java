@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,7 @@ import java.util.Properties;
  * @param day the date of the commit
  */
 public record ProgramVersion(String version, String commit, String day) {
-  private static final String BUILD = "build.properties";
+  private static final String BUILD = "/io/trainyard/cli/build.properties";
 
   public static ProgramVersion ofThisProcess() {
     String version = ProgramVersion.class.getPackage().getImplementationVersion();

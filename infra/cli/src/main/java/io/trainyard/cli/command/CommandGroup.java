@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ExitCode;

@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import io.trainyard.contract.codec.Words;
 import java.io.File;
@@ -36,7 +36,7 @@ public record FilePatterns(Supplier<CommandLine> commands, Predicate<String> isN
   }
 
   /** Throws a UsageException if a pattern matches nothing. */
-  String[] expand(String[] words) {
+  public String[] expand(String[] words) {
     Set<String> files = Stream.of(words).anyMatch(isNoPath) ? wordsForFiles(words) : Set.of();
     return Stream.of(words)
         .flatMap(

@@ -1,7 +1,8 @@
-package io.trainyard.cli;
+package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.cluster.LocalClusterStartup;
-import io.trainyard.cli.cluster.LocalClusterStatusPrinter;
+import io.trainyard.cli.command.ClusterAccess;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;

@@ -1,4 +1,4 @@
-package io.trainyard.cli;
+package io.trainyard.cli.command;
 
 import java.util.ArrayList;
 import java.util.Arrays;
