@@ -3,8 +3,8 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,48 +25,48 @@ public final class Assessor {
   private static final int MAX_TRAINING_ITEMS = 20_000;
 
   /** An assessment, and the answers on which its estimate rests. */
-  public record Result(Assessment assessment, ModelAnswers answers) {}
+  public record Result(Assessment assessment, StoredPredictions answers) {}
 
   private Assessor() {}
 
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
   public static Optional<Result> assess(
-      FinishedTraining training, ValidationCurve curve, DataChanges changes) throws IOException {
-    ItemAnswerer networks = new ItemAnswerer(training);
-    Judge judge = training.judge();
-    List<JudgedAnswer> heldOut =
+      FinishedTraining training, ValidationLossCurve curve, DataChanges changes) throws IOException {
+    ItemPredictor networks = new ItemPredictor(training);
+    Scorer judge = training.judge();
+    List<ScoredPrediction> heldOut =
         training.heldOut().stream()
             .map(held -> judge.judge(held.position(), held.label(), held.answer()))
             .toList();
-    Optional<Evidence> evidence =
-        Evidence.of(training, heldOut, AveragingGain.of(training, networks, heldOut));
+    Optional<HeldOutEstimate> evidence =
+        HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, networks, heldOut));
     return evidence.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Result(
                 explain(training, networks, heldOut, evidence.get(), curve, changes),
-                ModelAnswers.of(training.job(), evidence.get().answers())));
+                StoredPredictions.of(training.job(), evidence.get().answers())));
   }
 
   private static Assessment explain(
       FinishedTraining training,
-      ItemAnswerer networks,
-      List<JudgedAnswer> heldOut,
-      Evidence evidence,
-      ValidationCurve curve,
+      ItemPredictor networks,
+      List<ScoredPrediction> heldOut,
+      HeldOutEstimate evidence,
+      ValidationLossCurve curve,
       DataChanges changes)
       throws IOException {
     boolean trainingHeldOut =
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
-    List<JudgedAnswer> learned =
+    List<ScoredPrediction> learned =
         learned(training, trainingHeldOut ? ENOUGH_LEARNED : MAX_TRAINING_ITEMS);
-    Judge judge = training.judge();
-    List<JudgedAnswer> worst = judge.worst(evidence.answers()).limit(MAX_MISTAKES).toList();
+    Scorer judge = training.judge();
+    List<ScoredPrediction> worst = judge.worst(evidence.answers()).limit(MAX_MISTAKES).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
-    List<JudgedAnswer> judged =
+    List<ScoredPrediction> judged =
         trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
-    List<JudgedAnswer> doubtful =
-        ClassCentres.reorder(
+    List<ScoredPrediction> doubtful =
+        ClassCentroids.reorder(
             training,
             judge
                 .doubtful(judged, heldOut)
@@ -101,13 +101,13 @@ public final class Assessor {
   }
 
   /** The networks' answers for some of their training items. */
-  private static List<JudgedAnswer> learned(FinishedTraining training, int most)
+  private static List<ScoredPrediction> learned(FinishedTraining training, int most)
       throws IOException {
-    ItemAnswerer networks = ItemAnswerer.withoutTrees(training);
+    ItemPredictor networks = ItemPredictor.withoutTrees(training);
     List<Network> all = training.model().networks();
     long count = learnedItems(most, training.passes() / all.size());
-    List<JudgedAnswer> answers = new ArrayList<>();
-    new ItemScan(training)
+    List<ScoredPrediction> answers = new ArrayList<>();
+    new AssessmentItemReader(training)
         .first(
             Split.TRAINING, count, items -> answers.addAll(networks.judgedUnlessKnown(all, items)));
     return answers;

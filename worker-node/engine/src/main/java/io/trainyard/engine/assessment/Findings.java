@@ -10,9 +10,9 @@ import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -57,24 +57,24 @@ final class Findings {
   private static final int MIN_ITERATIONS = 50;
 
   private final FinishedTraining training;
-  private final Evidence evidence;
-  private final ValidationCurve curve;
-  private final Judge judge;
-  private final Mean heldOutError;
-  private final Mean learnedError;
+  private final HeldOutEstimate evidence;
+  private final ValidationLossCurve curve;
+  private final Scorer judge;
+  private final SampleMean heldOutError;
+  private final SampleMean learnedError;
 
   /** Takes the answers for some items that the model has learned. */
   Findings(
       FinishedTraining training,
-      Evidence evidence,
-      List<JudgedAnswer> learned,
-      ValidationCurve curve) {
+      HeldOutEstimate evidence,
+      List<ScoredPrediction> learned,
+      ValidationLossCurve curve) {
     this.training = training;
     this.evidence = evidence;
     this.curve = curve;
     this.judge = training.judge();
-    this.heldOutError = Mean.errorOf(evidence.answers());
-    this.learnedError = Mean.errorOf(learned);
+    this.heldOutError = SampleMean.errorOf(evidence.answers());
+    this.learnedError = SampleMean.errorOf(learned);
   }
 
   /** The most urgent first. */
@@ -116,7 +116,7 @@ final class Findings {
   private boolean onlyGuesses() {
     return !evidence.estimate().beatsBaseline()
         && !judge.followsTheLabels(
-            new Estimator(training::groupOf, judge).thinned(evidence.answers()));
+            new ConfidenceIntervalEstimator(training::groupOf, judge).thinned(evidence.answers()));
   }
 
   private Optional<Finding> sumsFallShort() {
@@ -249,7 +249,7 @@ final class Findings {
    * noise.
    */
   private double gap() {
-    Mean gap = heldOutError.minus(learnedError);
+    SampleMean gap = heldOutError.minus(learnedError);
     return gap.isClearlyPositive() && evidence.errorOfGuessing() > 0
         ? gap.value() / evidence.errorOfGuessing()
         : 0;

@@ -12,9 +12,9 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
@@ -59,16 +59,16 @@ public final class FineTuningFindings {
 
   /** Compares the held-out answers of both models on the items that both have answered. */
   public static Finding compare(
-      TrainingJob job, List<String> labels, List<HeldOutAnswer> frozen, List<HeldOutAnswer> tuned) {
+      TrainingJob job, List<String> labels, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
     // Validation items flatter an epoch that they have chosen, and folds that know later items.
     boolean onlyTest = job.keepsBest() || job.groups().byTime();
-    List<HeldOutAnswer> fair =
+    List<HeldOutPrediction> fair =
         tuned.stream().filter(answer -> answer.split() == Split.TEST || !onlyTest).toList();
     if (fair.isEmpty() || frozen.isEmpty()) {
       return FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), 0);
     }
-    ModelAnswers after = judged(job, labels, fair);
-    ModelAnswers before = judged(job, labels, frozen).sharedWith(after);
+    StoredPredictions after = judged(job, labels, fair);
+    StoredPredictions before = judged(job, labels, frozen).sharedWith(after);
     Optional<RareClass> rare =
         rareClass(job, labels, before).or(() -> rareClass(job, labels, after));
     if (rare.isEmpty()) {
@@ -80,33 +80,33 @@ public final class FineTuningFindings {
   }
 
   private static Optional<RareClass> rareClass(
-      TrainingJob job, List<String> labels, ModelAnswers answers) {
+      TrainingJob job, List<String> labels, StoredPredictions answers) {
     Target target = job.layout().target();
     if (target.classes() != 2 || answers.answers().isEmpty()) {
       return Optional.empty();
     }
-    List<JudgedAnswer> judged =
-        answers.answers().stream().<JudgedAnswer>map(ModelAnswers.Answer::judged).toList();
+    List<ScoredPrediction> judged =
+        answers.answers().stream().<ScoredPrediction>map(StoredPredictions.Entry::judged).toList();
     return Optional.ofNullable(
         target
             .judge(labels, Calibration.NONE)
             .rareClass(judged, at -> job.groups().groupOf(at.split(), at.index())));
   }
 
-  private static ModelAnswers judged(
-      TrainingJob job, List<String> labels, List<HeldOutAnswer> answers) {
+  private static StoredPredictions judged(
+      TrainingJob job, List<String> labels, List<HeldOutPrediction> answers) {
     Target target = job.layout().target();
-    Judge judge = target.judge(labels, target.calibrate(answers));
-    return ModelAnswers.of(
+    Scorer judge = target.judge(labels, target.calibrate(answers));
+    return StoredPredictions.of(
         job,
         answers.stream()
             .map(held -> judge.judge(held.position(), held.label(), held.answer()))
             .toList());
   }
 
-  private static Finding verdict(ModelAnswers frozen, ModelAnswers tuned, int metric) {
+  private static Finding verdict(StoredPredictions frozen, StoredPredictions tuned, int metric) {
     Improvement change =
-        new PairedAnswers(frozen, tuned, PairedAnswers.History.NONE).improvement("", List.of());
+        new PairedComparison(frozen, tuned, PairedComparison.History.NONE).improvement("", List.of());
     Score before = change.before();
     Score after = change.after();
     int items = Math.toIntExact(change.sharedItems());

@@ -2,9 +2,9 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 
@@ -19,9 +19,9 @@ import java.util.List;
 public record FinishedTraining(
     TrainedModel model,
     TrainingJob job,
-    List<HeldOutAnswer> heldOut,
-    TrainingAnswers known,
-    AllLabels labels,
+    List<HeldOutPrediction> heldOut,
+    TrainingPredictions known,
+    DatasetLabels labels,
     Runnable step) {
 
   /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
@@ -31,15 +31,15 @@ public record FinishedTraining(
   private static final double FREE_WORK = 1e9;
 
   public FinishedTraining(
-      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step) {
-    this(model, job, heldOut, TrainingAnswers.NONE, new AllLabels(job, 0), step);
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step) {
+    this(model, job, heldOut, TrainingPredictions.NONE, new DatasetLabels(job, 0), step);
   }
 
   ModelProvenance provenance() {
     return model.provenance();
   }
 
-  Judge judge() {
+  Scorer judge() {
     return job.layout().target().judge(provenance().labels(), provenance().calibration());
   }
 
@@ -51,11 +51,11 @@ public record FinishedTraining(
     return job.trainedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
-  boolean isConfirmed(Position position) {
+  boolean isConfirmed(ItemPosition position) {
     return job.groups().isConfirmed(position.split(), position.index());
   }
 
-  int groupOf(Position position) {
+  int groupOf(ItemPosition position) {
     return job.groups().groupOf(position.split(), position.index());
   }
 

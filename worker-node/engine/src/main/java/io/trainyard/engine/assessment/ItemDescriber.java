@@ -6,9 +6,9 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.ItemPosition;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,20 +22,20 @@ final class ItemDescriber {
 
   private static final int SIMILAR = 3;
 
-  private final Judge judge;
-  private final Map<Position, List<AssessedItem.Place>> similar = new HashMap<>();
+  private final Scorer judge;
+  private final Map<ItemPosition, List<AssessedItem.Place>> similar = new HashMap<>();
 
-  ItemDescriber(FinishedTraining training, List<List<JudgedAnswer>> lists) throws IOException {
+  ItemDescriber(FinishedTraining training, List<List<ScoredPrediction>> lists) throws IOException {
     this.judge = training.judge();
     ModelProvenance model = training.provenance();
     if (model.kind().offers(Encoder.Input.PICTURES, new ItemShape(model.itemShape()))) {
-      List<Position> first =
+      List<ItemPosition> first =
           lists.stream()
               .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))
-              .map(JudgedAnswer::position)
+              .map(ScoredPrediction::position)
               .toList();
-      List<ItemScan.Item> pictures = List.copyOf(new ItemScan(training).at(first).values());
-      for (Neighbours found : Neighbours.of(training, pictures, SIMILAR)) {
+      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).at(first).values());
+      for (NearestNeighbours found : NearestNeighbours.of(training, pictures, SIMILAR)) {
         similar.put(
             found.item().position(),
             found.nearest().stream().map(other -> other.position().place()).toList());
@@ -43,11 +43,11 @@ final class ItemDescriber {
     }
   }
 
-  ItemPage describe(List<JudgedAnswer> answers) {
+  ItemPage describe(List<ScoredPrediction> answers) {
     return ItemPage.of(answers.stream().map(this::describe).toList());
   }
 
-  private AssessedItem describe(JudgedAnswer answer) {
+  private AssessedItem describe(ScoredPrediction answer) {
     return judge.describe(answer, similar.getOrDefault(answer.position(), List.of()));
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Judge;
-import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.SampleMean;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,27 +24,27 @@ final class LearningCurve {
    * long to find out.
    */
   static double savedError(FinishedTraining training) throws IOException {
-    ItemScan scan = new ItemScan(training);
+    AssessmentItemReader scan = new AssessmentItemReader(training);
     long affordable = training.comparisons() / scan.itemSize() / training.learnedItems();
-    List<ItemScan.Item> items = new ArrayList<>();
+    List<AssessmentItemReader.Item> items = new ArrayList<>();
     scan.first(
         Split.TRAINING,
         Math.min(affordable, Math.min(MAX_ITEMS, scan.mostKeptItems())),
         items::addAll);
-    Judge judge = training.judge();
+    Scorer judge = training.judge();
     List<double[]> errors =
-        Neighbours.of(training, items, NEIGHBOURS).stream()
+        NearestNeighbours.of(training, items, NEIGHBOURS).stream()
             .filter(found -> found.nearest().size() == NEIGHBOURS)
             .map(found -> errors(found, judge))
             .toList();
-    Mean saved = Mean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
+    SampleMean saved = SampleMean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
     return errors.size() >= MIN_ITEMS && saved.isClearlyPositive()
-        ? saved.value() / Mean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
+        ? saved.value() / SampleMean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
         : 0;
   }
 
   /** The error of answering with the label of each neighbour. */
-  private static double[] errors(Neighbours found, Judge judge) {
+  private static double[] errors(NearestNeighbours found, Scorer judge) {
     double[] label = found.item().label();
     return found.nearest().stream()
         .mapToDouble(other -> judge.distance(label, other.label()))

@@ -2,9 +2,9 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.trees.TreeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,27 +12,27 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /** Scores the network and each kind of trees on the items of the verdict. */
-record MemberScores(FinishedTraining training, List<HeldOutAnswer> answers) {
+record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) {
   /** Empty for a model without trees. */
-  static List<MemberScore> of(FinishedTraining training, Evidence evidence) {
-    List<HeldOutAnswer> answers =
+  static List<MemberScore> of(FinishedTraining training, HeldOutEstimate evidence) {
+    List<HeldOutPrediction> answers =
         evidence.heldOut(training).stream().filter(held -> !held.members().isEmpty()).toList();
     return answers.isEmpty() ? List.of() : new MemberScores(training, answers).all();
   }
 
   private List<MemberScore> all() {
     List<MemberScore> scores =
-        new ArrayList<>(List.of(score(MemberScore.NETWORK, 0, AddedTrees::networkWeight)));
+        new ArrayList<>(List.of(score(MemberScore.NETWORK, 0, BlendedTrees::networkWeight)));
     for (TreeKind kind : TreeKind.values()) {
-      ToDoubleFunction<AddedTrees> weight =
+      ToDoubleFunction<BlendedTrees> weight =
           added -> Objects.requireNonNull(added.byKind().get(kind)).weight();
       scores.add(score(kind.key(), scores.size(), weight));
     }
     return scores;
   }
 
-  private MemberScore score(String name, int member, ToDoubleFunction<AddedTrees> weight) {
-    List<HeldOutAnswer> alone =
+  private MemberScore score(String name, int member, ToDoubleFunction<BlendedTrees> weight) {
+    List<HeldOutPrediction> alone =
         answers.stream().map(all -> all.withMembers(all.members().get(member), List.of())).toList();
     double mean = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
     Target target = training.job().layout().target();

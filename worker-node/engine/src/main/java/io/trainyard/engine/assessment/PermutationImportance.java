@@ -4,10 +4,10 @@ import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.ParallelInference;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Mean;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.ItemPosition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,32 +32,32 @@ final class PermutationImportance {
   private static final int MAX_REPORTED_COLUMNS = 100;
 
   private final FinishedTraining training;
-  private final ItemAnswerer answers;
-  private final List<ItemAnswerer> ofFolds;
-  private final List<ItemScan.Item> rows;
+  private final ItemPredictor answers;
+  private final List<ItemPredictor> ofFolds;
+  private final List<AssessmentItemReader.Item> rows;
   private final int rounds;
 
   /** The numbers of the rows, by the networks that did not learn them. */
   private final Map<List<Network>, List<Integer>> byNetworks = new LinkedHashMap<>();
 
   private PermutationImportance(
-      FinishedTraining training, ItemAnswerer answers, List<HeldOutAnswer> sample, int rounds)
+      FinishedTraining training, ItemPredictor answers, List<HeldOutPrediction> sample, int rounds)
       throws IOException {
-    List<Position> positions = sample.stream().map(HeldOutAnswer::position).toList();
+    List<ItemPosition> positions = sample.stream().map(HeldOutPrediction::position).toList();
     this.training = training;
     this.answers = answers;
-    this.rows = positions.stream().map(new ItemScan(training).at(positions)::get).toList();
+    this.rows = positions.stream().map(new AssessmentItemReader(training).at(positions)::get).toList();
     this.rounds = rounds;
     List<Network> all = training.model().networks();
     for (int row = 0; row < sample.size(); row++) {
-      HeldOutAnswer held = sample.get(row);
+      HeldOutPrediction held = sample.get(row);
       List<Network> networks =
           training.job().isUnseenByAllNetworks(held.split()) ? all : List.of(all.get(held.fold()));
       byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
     boolean folds = byNetworks.size() > 1;
     this.ofFolds =
-        Stream.generate(() -> new ItemAnswerer(training, () -> {}))
+        Stream.generate(() -> new ItemPredictor(training, () -> {}))
             .limit(folds ? byNetworks.size() : 0)
             .toList();
   }
@@ -66,12 +66,12 @@ final class PermutationImportance {
    * The most important first. Empty for pictures, a single column, and a table too wide for the
    * allowed work.
    */
-  static List<ColumnImportance> of(FinishedTraining training, ItemAnswerer answers)
+  static List<ColumnImportance> of(FinishedTraining training, ItemPredictor answers)
       throws IOException {
-    ItemScan scan = new ItemScan(training);
+    AssessmentItemReader scan = new AssessmentItemReader(training);
     List<InputRange> columns = training.provenance().kind().inputRanges(scan.itemSize());
     long affordable = training.passes() / 2 / (columns.size() + 1);
-    List<HeldOutAnswer> sample =
+    List<HeldOutPrediction> sample =
         sample(training, Math.min(affordable, Math.min(MAX_ROWS, scan.mostKeptItems())));
     if (columns.size() < 2 || sample.size() < MIN_ROWS) {
       return List.of();
@@ -91,8 +91,8 @@ final class PermutationImportance {
    * The first rows of the splits. With folds, a test row that stays apart would cost a pass through
    * each network.
    */
-  private static List<HeldOutAnswer> sample(FinishedTraining training, long most) {
-    List<HeldOutAnswer> pooled =
+  private static List<HeldOutPrediction> sample(FinishedTraining training, long most) {
+    List<HeldOutPrediction> pooled =
         training.heldOut().stream()
             .filter(held -> !training.job().isUnseenByAllNetworks(held.split()))
             .toList();
@@ -100,7 +100,7 @@ final class PermutationImportance {
     return (pooledOnly ? pooled : training.heldOut())
         .stream()
             .sorted(
-                Comparator.comparingLong(HeldOutAnswer::index).thenComparing(HeldOutAnswer::split))
+                Comparator.comparingLong(HeldOutPrediction::index).thenComparing(HeldOutPrediction::split))
             .limit(pooledOnly ? most : most / training.model().networks().size())
             .toList();
   }
@@ -108,27 +108,27 @@ final class PermutationImportance {
   private ColumnImportance importance(InputRange column, double[] unshuffled) {
     double[] added = new double[rows.size()];
     for (int round = 0; round < rounds; round++) {
-      List<ItemScan.Item> donors = new ArrayList<>(rows);
+      List<AssessmentItemReader.Item> donors = new ArrayList<>(rows);
       Collections.shuffle(donors, new Random(round));
       double[] errors = errors(row -> withCell(rows.get(row), column, donors.get(row)));
       Arrays.setAll(added, row -> added[row] + (errors[row] - unshuffled[row]) / rounds);
     }
-    Mean loss = Mean.of(Arrays.stream(added));
+    SampleMean loss = SampleMean.of(Arrays.stream(added));
     return new ColumnImportance(column.name(), loss.value(), 2 * loss.error());
   }
 
-  private static ItemScan.Item withCell(ItemScan.Item row, InputRange column, ItemScan.Item donor) {
+  private static AssessmentItemReader.Item withCell(AssessmentItemReader.Item row, InputRange column, AssessmentItemReader.Item donor) {
     float[] numbers = row.numbers().clone();
     System.arraycopy(
         donor.numbers(), column.from(), numbers, column.from(), column.to() - column.from());
-    return new ItemScan.Item(row.position(), row.label(), numbers);
+    return new AssessmentItemReader.Item(row.position(), row.label(), numbers);
   }
 
-  private double[] errors(IntFunction<ItemScan.Item> row) {
+  private double[] errors(IntFunction<AssessmentItemReader.Item> row) {
     double[] errors = new double[rows.size()];
     List<List<Network>> groups = List.copyOf(byNetworks.keySet());
     List<List<Integer>> numbers = List.copyOf(byNetworks.values());
-    List<List<JudgedAnswer>> judged =
+    List<List<ScoredPrediction>> judged =
         judged(groups, group -> numbers.get(group).stream().map(row::apply).toList());
     for (int group = 0; group < groups.size(); group++) {
       for (int i = 0; i < numbers.get(group).size(); i++) {
@@ -139,8 +139,8 @@ final class PermutationImportance {
   }
 
   /** There is one group of networks, or one for each fold. */
-  private List<List<JudgedAnswer>> judged(
-      List<List<Network>> groups, IntFunction<List<ItemScan.Item>> items) {
+  private List<List<ScoredPrediction>> judged(
+      List<List<Network>> groups, IntFunction<List<AssessmentItemReader.Item>> items) {
     if (ofFolds.isEmpty()) {
       return List.of(answers.judged(groups.get(0), items.apply(0)));
     }

@@ -2,10 +2,10 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.Sums.Deviation;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.JudgedAnswer.OfNumber;
-import io.trainyard.engine.targets.Mean;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.ScoredPrediction.NumberPrediction;
+import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.RegressionTarget;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class SumMeasurement {
   /** A label with this share of zeros is taken for an amount, whatever its other values are. */
   private static final double MANY_ZEROS = 0.2;
 
-  private final Numbers target;
+  private final RegressionTarget target;
   private long items;
   private long zeros;
   private long outliers;
@@ -30,20 +30,20 @@ final class SumMeasurement {
   private double learnedTotal;
   private double learnedSize;
 
-  SumMeasurement(Numbers target) {
+  SumMeasurement(RegressionTarget target) {
     this.target = target;
   }
 
   /** Null for other labels, and for a number that is no amount and whose sum needs no warning. */
-  static @Nullable Sums of(FinishedTraining training, List<JudgedAnswer> answers)
+  static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> answers)
       throws IOException {
-    if (!(training.job().layout().target() instanceof Numbers target)) {
+    if (!(training.job().layout().target() instanceof RegressionTarget target)) {
       return null;
     }
     SumMeasurement measurement = new SumMeasurement(target);
     training.labels().forEachNumber(measurement::add, training.step());
     return measurement.sums(
-        answers.stream().map(OfNumber.class::cast).toList(),
+        answers.stream().map(NumberPrediction.class::cast).toList(),
         target.deviance().isPresent() && training.judge().followsTheLabels(answers),
         training.labels().leftOut());
   }
@@ -58,8 +58,8 @@ final class SumMeasurement {
     learnedSize += Math.abs(learned);
   }
 
-  @Nullable Sums sums(List<OfNumber> heldOut, boolean beatsGuessing, long leftOut) {
-    Mean error = Mean.of(heldOut.stream().mapToDouble(item -> item.predicted() - learned(item)));
+  @Nullable Sums sums(List<NumberPrediction> heldOut, boolean beatsGuessing, long leftOut) {
+    SampleMean error = SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - learned(item)));
     double size = heldOut.stream().mapToDouble(item -> Math.abs(learned(item))).average().orElse(0);
     double sum = learnedTotal + error.value() * (size > 0 ? learnedSize / size : items);
     Deviation deviation = deviation(sum, heldOut.size() < items && !error.isClearlyNotZero());
@@ -78,7 +78,7 @@ final class SumMeasurement {
             : null);
   }
 
-  private double learned(OfNumber item) {
+  private double learned(NumberPrediction item) {
     return target.loss().learned(item.actual());
   }
 
@@ -113,7 +113,7 @@ final class SumMeasurement {
   }
 
   /** Nobody adds up temperatures, so only a difference beyond noise is worth a sentence there. */
-  private static boolean warns(@Nullable Deviation deviation, Mean error) {
+  private static boolean warns(@Nullable Deviation deviation, SampleMean error) {
     return deviation != null
         && (deviation.cause().equals(Deviation.OUTLIERS)
             || (deviation.cause().equals(Deviation.BIAS) && error.isClearlyNotZero()));

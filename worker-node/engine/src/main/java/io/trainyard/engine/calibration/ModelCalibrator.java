@@ -3,14 +3,14 @@ package io.trainyard.engine.calibration;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.ColumnRanges;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.EnsembleAnswers;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.EnsemblePredictions;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class ModelCalibrator {
    * @throws IOException if a chunk cannot be loaded
    */
   public static TrainedModel addTo(
-      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step)
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step)
       throws IOException {
     TrainedModel measured =
         heldOut.isEmpty() ? model : model.with(measured(model, job, heldOut, step));
@@ -58,9 +58,9 @@ public final class ModelCalibrator {
   }
 
   private static ModelProvenance measured(
-      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step)
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step)
       throws IOException {
-    List<HeldOutAnswer> single =
+    List<HeldOutPrediction> single =
         heldOut.stream().filter(answer -> !job.isUnseenByAllNetworks(answer.split())).toList();
     Target target = job.layout().target();
     Calibration calibration =
@@ -74,7 +74,7 @@ public final class ModelCalibrator {
    * Stored splits are interleaved, so their first items come from all parts. If the folds have
    * learned the test items, the networks differ less on them, and the correction is a cautious one.
    */
-  private static EnsembleAnswers answers(TrainedModel model, SplitData test, Runnable step)
+  private static EnsemblePredictions answers(TrainedModel model, SplitData test, Runnable step)
       throws IOException {
     List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();
@@ -94,6 +94,6 @@ public final class ModelCalibrator {
         step.run();
       }
     }
-    return new EnsembleAnswers(items);
+    return new EnsemblePredictions(items);
   }
 }

@@ -5,13 +5,13 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.ColumnSurvey;
-import io.trainyard.engine.familiarity.ItemView;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.familiarity.PrototypeFitter;
-import io.trainyard.engine.familiarity.PrototypeFitter.Point;
-import io.trainyard.engine.familiarity.Prototypes;
+import io.trainyard.engine.novelty.ColumnRanges;
+import io.trainyard.engine.novelty.ColumnRangesFitter;
+import io.trainyard.engine.novelty.NoveltyFeatures;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.novelty.PrototypeFitter;
+import io.trainyard.engine.novelty.PrototypeFitter.Point;
+import io.trainyard.engine.novelty.Prototypes;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
@@ -38,7 +38,7 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
   Optional<NoveltyDetector> fit(@Nullable NoveltyDetector known) throws IOException {
     ModelKind kind = model.kind();
     ColumnRanges columns = known == null ? ranges() : known.columns();
-    Optional<ItemView> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
+    Optional<NoveltyFeatures> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
@@ -50,7 +50,7 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
     if (columns.isEmpty()) {
       return null;
     }
-    ColumnSurvey survey = new ColumnSurvey(columns);
+    ColumnRangesFitter survey = new ColumnRangesFitter(columns);
     for (SplitData split :
         Stream.of(Split.values())
             .filter(split -> !job.isUnseenByAllNetworks(split))
@@ -61,14 +61,14 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
     return survey.ranges();
   }
 
-  private Optional<Prototypes> prototypes(ItemView view) throws IOException {
+  private Optional<Prototypes> prototypes(NoveltyFeatures view) throws IOException {
     int most = Math.min(MAX_POINTS, MAX_NUMBERS / view.size());
     List<Point> heldOut = new ArrayList<>(points(job.validation(), most / 4, view));
     heldOut.addAll(points(job.test(), most / 4, view));
     return new PrototypeFitter(view, step).fit(points(job.training(), most, view), heldOut);
   }
 
-  private List<Point> points(SplitData split, int most, ItemView view) throws IOException {
+  private List<Point> points(SplitData split, int most, NoveltyFeatures view) throws IOException {
     boolean classes = job.layout().target().classes() > 0;
     List<Point> points = new ArrayList<>();
     read(

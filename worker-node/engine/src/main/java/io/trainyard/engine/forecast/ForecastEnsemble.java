@@ -7,7 +7,7 @@ import io.trainyard.data.forecast.Series;
 import io.trainyard.data.forecast.SpecialDays;
 import io.trainyard.engine.forecast.classical.ExponentialSmoothing;
 import io.trainyard.engine.forecast.classical.Theta;
-import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.InferenceModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** The members of a forecast by their names, whose weighted mean the model answers with. */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
   /** The one list of them. */
-  static ForecastEnsemble of(ForecastPreparation model, ModelInUse inUse) {
+  static ForecastEnsemble of(ForecastPreparation model, InferenceModel inUse) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What holds a forecast back. Each cure is another table, so none has a command. */
-record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestVerdict verdict) {
+record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMetrics verdict) {
   private static final double MOSTLY_CHANCE = 0.5;
   private static final int WEEKS_FOR_CHRISTMAS = 3 * 52;
 

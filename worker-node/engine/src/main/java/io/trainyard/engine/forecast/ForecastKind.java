@@ -20,11 +20,11 @@ import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.kind.ModelAdvice;
-import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.kind.WholeTablePredictor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /** The models of series: a network on examples of their past, in a mean with other forecasters. */
 public record ForecastKind(ForecastPreparation forecast)
-    implements ModelKind, WholeTables, KindExport {
+    implements ModelKind, WholeTablePredictor, KindExport {
 
   @Override
   public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
@@ -49,7 +49,7 @@ public record ForecastKind(ForecastPreparation forecast)
 
   @Override
   public double pretrainedSeconds() {
-    return Backtests.mostForecasts(forecast) * PretrainedForecaster.seconds(forecast);
+    return Backtester.mostForecasts(forecast) * PretrainedForecaster.seconds(forecast);
   }
 
   @Override
@@ -63,7 +63,7 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
     return Optional.empty();
   }
 
@@ -73,21 +73,21 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Optional<WholeTables> wholeTables() {
+  public Optional<WholeTablePredictor> wholeTables() {
     return Optional.of(this);
   }
 
   @Override
-  public Judged judge(ModelInUse inUse, Runnable step) throws IOException {
-    return new ForecastJudge(forecast).judge(inUse, step);
+  public Assessed judge(InferenceModel inUse, Runnable step) throws IOException {
+    return new ForecastAssessor(forecast).judge(inUse, step);
   }
 
   @Override
-  public void answer(ModelInUse inUse, DatasetFile table, Path scratch, Answers answers)
+  public void answer(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
       throws IOException {
-    Totals totals = new Totals(forecast);
+    HorizonTotals totals = new HorizonTotals(forecast);
     if (answers.onlyTotals() && !totals.haveMeaning()) {
-      throw WholeTables.withoutTotals();
+      throw WholeTablePredictor.withoutTotals();
     }
     NewerHistory history = NewerHistory.read(forecast, table, scratch, answers.dates());
     answers.begin(
@@ -95,11 +95,11 @@ public record ForecastKind(ForecastPreparation forecast)
             ? withTimes(forecast.source().idColumns(), "from", "to")
             : new ForecastData(forecast).columns(),
         history.notes());
-    new Forecasts(forecast, ForecastEnsemble.of(forecast, inUse))
+    new ForecastPredictor(forecast, ForecastEnsemble.of(forecast, inUse))
         .of(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
   }
 
-  private void handOn(Series series, List<PredictedNumber> steps, Totals totals, Answers answers)
+  private void handOn(Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink answers)
       throws IOException {
     ForecastTotal total = totals.of(series, steps);
     if (answers.onlyTotals()) {

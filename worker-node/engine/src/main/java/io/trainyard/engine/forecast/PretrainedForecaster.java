@@ -6,7 +6,7 @@ import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.encoder.ChronosTokens;
-import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.InferenceModel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ record PretrainedForecaster(
   private static final double SECONDS_PER_TOKEN = 0.0035;
 
   /** For a model that has this encoder. */
-  static Forecaster of(ForecastPreparation model, ModelInUse inUse, Encoder encoder) {
+  static Forecaster of(ForecastPreparation model, InferenceModel inUse, Encoder encoder) {
     return new PretrainedForecaster(
         model.source(),
         model.step(),

@@ -13,7 +13,7 @@ import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -55,7 +55,7 @@ public interface ModelKind {
    *
    * @param input what the network receives from the embedding, or the item without one
    */
-  Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding);
+  Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding);
 
   /** How a model with such items and this embedding is used without Trainyard. */
   KindExport export(ItemShape item, Optional<Embedding> embedding);
@@ -68,7 +68,7 @@ public interface ModelKind {
   }
 
   /** Present if answers rest on whole tables, and not on single items. */
-  default Optional<WholeTables> wholeTables() {
+  default Optional<WholeTablePredictor> wholeTables() {
     return Optional.empty();
   }
 

@@ -2,7 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
 import org.deeplearning4j.nn.api.Model;
@@ -67,7 +67,7 @@ final class Dl4jComputation implements Computation {
     float[] classWeights = settings.classWeights();
     if (classWeights != null
         && classWeights != weightsOfLoss
-        && target instanceof Classes classes) {
+        && target instanceof ClassificationTarget classes) {
       outputLayer().setLossFn(classes.weightedLoss(classWeights));
       weightsOfLoss = classWeights;
     }

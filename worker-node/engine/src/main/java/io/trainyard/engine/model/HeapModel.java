@@ -4,8 +4,8 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.architecture.DenseArchitecture;
 import io.trainyard.engine.encoder.Adapters;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
@@ -38,7 +38,7 @@ public final class HeapModel implements PredictingModel {
   private final NetworkLayout layout;
   private final int[] featureOrder;
   private final List<float[]> parameters;
-  private final List<AddedTrees> trees;
+  private final List<BlendedTrees> trees;
   private final @Nullable NoveltyDetector familiarity;
   private final @Nullable Adapters adapters;
 
@@ -60,7 +60,7 @@ public final class HeapModel implements PredictingModel {
   HeapModel(
       ModelProvenance provenance,
       List<float[]> parameters,
-      List<AddedTrees> trees,
+      List<BlendedTrees> trees,
       @Nullable NoveltyDetector familiarity,
       @Nullable Adapters adapters) {
     this.provenance = provenance;

@@ -5,9 +5,9 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.LabelExport;
-import io.trainyard.engine.export.label.ClassExport;
-import io.trainyard.engine.export.label.NumberExport;
-import io.trainyard.engine.tags.TagExport;
+import io.trainyard.engine.export.label.ClassificationExport;
+import io.trainyard.engine.export.label.RegressionExport;
+import io.trainyard.engine.tags.MultiLabelExport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +23,10 @@ public final class ModelExports {
   /** The one place where exports tell the kinds of label apart. */
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
-      case CLASSES -> new ClassExport(model.labels(), threshold);
-      case TAGS -> new TagExport(model.labels(), model.calibration());
+      case CLASSES -> new ClassificationExport(model.labels(), threshold);
+      case TAGS -> new MultiLabelExport(model.labels(), model.calibration());
       case NUMBER ->
-          new NumberExport(
+          new RegressionExport(
               model.labels().get(0),
               model.regressionTarget().loss(),
               Objects.requireNonNullElse(model.shift(), 0.0),

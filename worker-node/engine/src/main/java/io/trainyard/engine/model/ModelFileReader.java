@@ -15,8 +15,8 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.encoder.Adapters;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.trees.BlendedTrees;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class ModelFileReader {
     for (String entry : ModelFileEntries.coefficients(provenance)) {
       networks.add(mapped(zip, entry, parameters));
     }
-    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
+    List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
     Sums sums =
         NumberLabel.of(provenance.preparation()) == null
             ? null
@@ -192,7 +192,7 @@ final class ModelFileReader {
     ModelProvenance provenance = provenance(zip);
     NoveltyDetector test = familiarity(zip, provenance);
     NetworkLayout layout = layout(provenance);
-    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
+    List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
     checkClasses(configuration(zip), layout, provenance);
     Iterator<String> entries = ModelFileEntries.arrays(provenance).iterator();
     TrainedModel model =

@@ -2,8 +2,8 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Sums;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.trees.BlendedTrees;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ModelParameters(
     ModelProvenance provenance,
     List<ByteBuffer> networks,
-    List<AddedTrees> trees,
+    List<BlendedTrees> trees,
     @Nullable NoveltyDetector familiarity,
     @Nullable Double threshold,
     @Nullable Sums sums) {
@@ -28,7 +28,7 @@ public record ModelParameters(
   public ModelParameters(
       ModelProvenance provenance,
       List<ByteBuffer> networks,
-      List<AddedTrees> trees,
+      List<BlendedTrees> trees,
       @Nullable NoveltyDetector familiarity,
       @Nullable Double threshold) {
     this(provenance, networks, trees, familiarity, threshold, null);

@@ -16,7 +16,7 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
@@ -218,14 +218,14 @@ public record ModelProvenance(
   }
 
   /** The target of a model that predicts a number; cheaper than its {@link #layout}. */
-  public Numbers regressionTarget() {
-    return Numbers.of(
+  public RegressionTarget regressionTarget() {
+    return RegressionTarget.of(
         ((OneNumber) label()).scale(), hyperparameters.get(HyperparameterCatalog.ANSWER, model));
   }
 
   /** The margin for the range of a predicted number. */
   public double rangeMargin() {
-    return margin == null ? Numbers.GUESSING_MARGIN : margin;
+    return margin == null ? RegressionTarget.GUESSING_MARGIN : margin;
   }
 
   /** The step in front of the network; empty if the network takes the items as they are. */

@@ -13,9 +13,9 @@ import io.trainyard.engine.architecture.InputFormat;
 import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.tags.Tags;
-import io.trainyard.engine.targets.Classes;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.tags.MultiLabelTarget;
+import io.trainyard.engine.targets.ClassificationTarget;
+import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Locale;
@@ -74,10 +74,10 @@ public record NetworkLayout(
     refuse(model, item, architecture.obstacle(item));
     Target target =
         switch (label) {
-          case CLASSES -> new Classes(classes, architecture.labelSmoothing());
-          case TAGS -> new Tags(classes);
+          case CLASSES -> new ClassificationTarget(classes, architecture.labelSmoothing());
+          case TAGS -> new MultiLabelTarget(classes);
           case NUMBER ->
-              Numbers.of(
+              RegressionTarget.of(
                   Objects.requireNonNull(NumberLabel.of(preparation)),
                   hyperparameters.get(HyperparameterCatalog.ANSWER, model));
         };
@@ -139,7 +139,7 @@ public record NetworkLayout(
 
   /** Whether the network tells classes apart from pixels, without an encoder. */
   public boolean classifiesPictures() {
-    return target instanceof Classes
+    return target instanceof ClassificationTarget
         && itemShape.pictureChannels() > 0
         && architecture.inputFormat() != InputFormat.CHANNELS_BY_STEPS;
   }

@@ -1,7 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.engine.encoder.Adapters;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

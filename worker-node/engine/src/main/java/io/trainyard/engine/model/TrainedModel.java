@@ -5,8 +5,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.encoder.Adapters;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.trees.BlendedTrees;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH_NUMBERS = MAX_BATCH * 28 * 28;
 
   private final List<Network> networks;
-  private final List<AddedTrees> trees;
+  private final List<BlendedTrees> trees;
   private final ModelProvenance provenance;
   private final byte @Nullable [] assessment;
   private final @Nullable NoveltyDetector familiarity;
@@ -45,7 +45,7 @@ public final class TrainedModel implements PredictingModel {
   public TrainedModel(List<Network> networks, ModelProvenance provenance) {
     this(
         networks,
-        Collections.nCopies(networks.size(), AddedTrees.NONE),
+        Collections.nCopies(networks.size(), BlendedTrees.NONE),
         provenance,
         /* assessment= */ null,
         /* familiarity= */ null,
@@ -54,7 +54,7 @@ public final class TrainedModel implements PredictingModel {
 
   private TrainedModel(
       List<Network> networks,
-      List<AddedTrees> trees,
+      List<BlendedTrees> trees,
       ModelProvenance provenance,
       byte @Nullable [] assessment,
       @Nullable NoveltyDetector familiarity,
@@ -139,12 +139,12 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** One for each network. */
-  public List<AddedTrees> trees() {
+  public List<BlendedTrees> trees() {
     return trees;
   }
 
   /** The same networks, not copies, each with its trees. */
-  public TrainedModel withTrees(List<AddedTrees> added) {
+  public TrainedModel withTrees(List<BlendedTrees> added) {
     return new TrainedModel(networks, added, provenance, assessment, familiarity, adapters);
   }
 

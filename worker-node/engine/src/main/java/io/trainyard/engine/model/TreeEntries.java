@@ -1,9 +1,9 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.engine.archive.StoredZipWriter;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.trees.TreeKind;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The entries of a model file that have {@link Trees}: one for each kind and network. */
+/** The entries of a model file that have {@link TreeEnsemble}: one for each kind and network. */
 final class TreeEntries {
   /** Several times as much as any run grows. */
   private static final int MAX_BYTES = 32 << 20;
@@ -32,8 +32,8 @@ final class TreeEntries {
   }
 
   /** Trees without weight are left out. */
-  static Map<String, Trees> of(List<AddedTrees> added) {
-    Map<String, Trees> entries = new LinkedHashMap<>();
+  static Map<String, TreeEnsemble> of(List<BlendedTrees> added) {
+    Map<String, TreeEnsemble> entries = new LinkedHashMap<>();
     for (int i = 0; i < added.size(); i++) {
       int network = i;
       added.get(i).byKind().forEach((kind, trees) -> entries.put(name(kind, network), trees));
@@ -42,18 +42,18 @@ final class TreeEntries {
     return entries;
   }
 
-  static void write(List<AddedTrees> added, StoredZipWriter zip) throws IOException {
-    for (Map.Entry<String, Trees> entry : of(added).entrySet()) {
+  static void write(List<BlendedTrees> added, StoredZipWriter zip) throws IOException {
+    for (Map.Entry<String, TreeEnsemble> entry : of(added).entrySet()) {
       zip.add(entry.getKey(), entry.getValue().bytes());
     }
   }
 
   /** Reads those of an untrusted file; one for each network. */
-  static List<AddedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
-    List<AddedTrees> all = new ArrayList<>();
+  static List<BlendedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
+    List<BlendedTrees> all = new ArrayList<>();
     int room = MAX_BYTES;
     for (int network = 0; network < provenance.networkCount(); network++) {
-      Map<TreeKind, Trees> own = new EnumMap<>(TreeKind.class);
+      Map<TreeKind, TreeEnsemble> own = new EnumMap<>(TreeKind.class);
       for (TreeKind kind : TreeKind.values()) {
         ZipEntry entry = zip.getEntry(name(kind, network));
         if (entry != null) {
@@ -62,7 +62,7 @@ final class TreeEntries {
           own.put(kind, trees(entry, bytes, provenance));
         }
       }
-      all.add(new AddedTrees(own));
+      all.add(new BlendedTrees(own));
     }
     return all;
   }
@@ -77,13 +77,13 @@ final class TreeEntries {
     }
   }
 
-  private static Trees trees(ZipEntry entry, byte[] bytes, ModelProvenance provenance) {
+  private static TreeEnsemble trees(ZipEntry entry, byte[] bytes, ModelProvenance provenance) {
     NetworkLayout layout = provenance.layout();
     if (!provenance.hyperparameters().trees() || layout.itemShape().rank() != 1) {
       throw new InvalidModelException("has trees that its provenance does not allow");
     }
     try {
-      return Trees.read(bytes, layout.itemShape().size(), layout.target().outputs());
+      return TreeEnsemble.read(bytes, layout.itemShape().size(), layout.target().outputs());
     } catch (IllegalArgumentException e) {
       throw new InvalidModelException("has " + entry.getName() + " with " + e.getMessage(), e);
     }

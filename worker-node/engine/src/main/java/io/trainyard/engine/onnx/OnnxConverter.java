@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.ModelExports;
@@ -70,7 +70,7 @@ final class OnnxConverter {
         NetworkConfiguration.of(provenance.layout(), provenance.hyperparameters());
     List<String> answers = new ArrayList<>();
     for (ByteBuffer network : model.networks()) {
-      String own = NetworkLayers.add(graph, layers, network, items);
+      String own = OnnxLayers.add(graph, layers, network, items);
       answers.add(OnnxTrees.mix(graph, model.trees().get(answers.size()), items, own));
     }
     return answers.size() == 1 ? answers.get(0) : graph.add("Mean", answers);

@@ -13,9 +13,9 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.familiarity.ItemPart;
-import io.trainyard.engine.familiarity.ItemView;
-import io.trainyard.engine.familiarity.PictureSketch;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
+import io.trainyard.engine.novelty.PictureSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
@@ -75,8 +75,8 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
   }
 
   @Override
-  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
-    return PictureSketch.forShape(input).map(ItemView.class::cast).or(() -> ItemPart.whole(input));
+  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+    return PictureSketch.forShape(input).map(NoveltyFeatures.class::cast).or(() -> FeatureSlice.whole(input));
   }
 
   @Override

@@ -12,9 +12,9 @@ import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.RecordingEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.familiarity.ItemPart;
-import io.trainyard.engine.familiarity.ItemView;
-import io.trainyard.engine.familiarity.RecordingSketch;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
+import io.trainyard.engine.novelty.RecordingSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
@@ -43,9 +43,9 @@ public record RecordingKind(SeriesPreparation series) implements ModelKind {
   }
 
   @Override
-  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
     return embedding.isPresent()
-        ? ItemPart.whole(input)
+        ? FeatureSlice.whole(input)
         : Optional.of(new RecordingSketch(input.length(0), input.length(1)));
   }
 

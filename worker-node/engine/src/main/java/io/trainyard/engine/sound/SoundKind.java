@@ -12,8 +12,8 @@ import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.SoundEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.familiarity.ItemPart;
-import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.sound.export.SoundExport;
@@ -54,8 +54,8 @@ public record SoundKind(SoundPreparation sound) implements ModelKind {
   }
 
   @Override
-  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
-    return ItemPart.whole(input);
+  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+    return FeatureSlice.whole(input);
   }
 
   @Override

@@ -18,8 +18,8 @@ import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.familiarity.ItemPart;
-import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
@@ -68,13 +68,13 @@ public record TableKind(TablePreparation table) implements ModelKind {
 
   /** Only texts are compared; the other columns have their ranges. */
   @Override
-  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
     if (!(embedding.orElse(null) instanceof TextEmbedding texts)) {
       return Optional.empty();
     }
     // The row's numbers come first, then the hashed words, then the embeddings.
     int from = table.itemSize() + (texts.encoder().isPresent() ? HashedWords.SIZE : 0);
-    return Optional.of(new ItemPart(from, input.size() - from));
+    return Optional.of(new FeatureSlice(from, input.size() - from));
   }
 
   @Override

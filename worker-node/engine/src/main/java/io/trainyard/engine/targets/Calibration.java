@@ -40,7 +40,7 @@ public record Calibration(
     return probabilities;
   }
 
-  public List<HeldOutAnswer> apply(List<HeldOutAnswer> answers) {
+  public List<HeldOutPrediction> apply(List<HeldOutPrediction> answers) {
     return answers.stream().map(item -> item.withMembers(apply(item.answer()), List.of())).toList();
   }
 

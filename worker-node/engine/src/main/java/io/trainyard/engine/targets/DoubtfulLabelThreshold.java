@@ -1,6 +1,6 @@
 package io.trainyard.engine.targets;
 
-import io.trainyard.engine.targets.JudgedAnswer.OfClass;
+import io.trainyard.engine.targets.ScoredPrediction.ClassPrediction;
 import java.util.Comparator;
 import java.util.List;
 
@@ -26,9 +26,9 @@ final class DoubtfulLabelThreshold {
    * The probability from which an answer speaks against its label. Infinite if the outcome is
    * uncertain: then even sure answers are often wrong about right labels.
    */
-  static double confidentFrom(List<OfClass> heldOut, double errorOfGuessing) {
-    List<OfClass> unsureFirst =
-        heldOut.stream().sorted(Comparator.comparingDouble(OfClass::ofPredicted)).toList();
+  static double confidentFrom(List<ClassPrediction> heldOut, double errorOfGuessing) {
+    List<ClassPrediction> unsureFirst =
+        heldOut.stream().sorted(Comparator.comparingDouble(ClassPrediction::ofPredicted)).toList();
     int count = heldOut.size();
     double error = errorOf(heldOut);
     double overlap = Math.max(0, error - errorOf(unsureFirst.subList(count / 2, count)));
@@ -39,7 +39,7 @@ final class DoubtfulLabelThreshold {
     return separated ? unsureFirst.get(unsure).ofPredicted() : Double.POSITIVE_INFINITY;
   }
 
-  private static double errorOf(List<OfClass> answers) {
-    return answers.stream().mapToDouble(OfClass::error).average().orElseThrow();
+  private static double errorOf(List<ClassPrediction> answers) {
+    return answers.stream().mapToDouble(ClassPrediction::error).average().orElseThrow();
   }
 }

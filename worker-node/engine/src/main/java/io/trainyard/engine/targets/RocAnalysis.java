@@ -27,7 +27,7 @@ final class RocAnalysis {
   private final double[] ofSecond;
   private final boolean secondIsPositive;
 
-  RocAnalysis(List<JudgedAnswer.OfClass> answers) {
+  RocAnalysis(List<ScoredPrediction.ClassPrediction> answers) {
     this.ofFirst =
         answers.stream()
             .filter(answer -> answer.actual() == 0)
@@ -37,14 +37,14 @@ final class RocAnalysis {
     this.ofSecond =
         answers.stream()
             .filter(answer -> answer.actual() == 1)
-            .mapToDouble(JudgedAnswer.OfClass::ofActual)
+            .mapToDouble(ScoredPrediction.ClassPrediction::ofActual)
             .sorted()
             .toArray();
     this.secondIsPositive = ofSecond.length <= ofFirst.length;
   }
 
   /** Null unless the model has two classes, and the answers have items of both. */
-  static @Nullable ThresholdCurve curve(List<JudgedAnswer.OfClass> answers, List<String> names) {
+  static @Nullable ThresholdCurve curve(List<ScoredPrediction.ClassPrediction> answers, List<String> names) {
     RocAnalysis all = new RocAnalysis(answers);
     if (names.size() != 2 || all.ofFirst.length == 0 || all.ofSecond.length == 0) {
       return null;

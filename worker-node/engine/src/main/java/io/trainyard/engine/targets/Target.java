@@ -68,17 +68,17 @@ public interface Target {
   boolean hasOrderedStrata();
 
   /** Calibrates the network, or the mean of networks, that gave these answers; at least one. */
-  Calibration calibrate(List<HeldOutAnswer> heldOut);
+  Calibration calibrate(List<HeldOutPrediction> heldOut);
 
   /** Calibrates the mean of several networks by the answers of single ones. */
-  Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble);
+  Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble);
 
   /** The judge of the answers of a model with this calibration. */
-  Judge judge(List<String> names, Calibration calibration);
+  Scorer judge(List<String> names, Calibration calibration);
 
   /** The result of the finished model on the test split, if its calibration can change that. */
   default EvaluationResult calibrated(
-      EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
     return test;
   }
 
@@ -93,11 +93,11 @@ public interface Target {
   }
 
   /** Evaluates answers that were kept with their labels. */
-  default EvaluationResult evaluate(List<HeldOutAnswer> answers) {
+  default EvaluationResult evaluate(List<HeldOutPrediction> answers) {
     Evaluator evaluator = newEvaluator();
     Batch label = new Batch(1, new int[0]);
     label.add(new float[0]);
-    for (HeldOutAnswer item : answers) {
+    for (HeldOutPrediction item : answers) {
       label.setOnlyLabel(item.label());
       evaluator.add(label, item.answer());
     }

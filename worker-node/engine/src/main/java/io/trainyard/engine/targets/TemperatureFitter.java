@@ -20,20 +20,20 @@ final class TemperatureFitter {
    * Takes at least one answer. One right and one wrong one are added, after Laplace's rule: a few
    * answers without a mistake do not show that there will be none.
    */
-  static double fit(List<HeldOutAnswer> heldOut) {
+  static double fit(List<HeldOutPrediction> heldOut) {
     long right =
         heldOut.stream()
             .filter(answer -> Vectors.argMax(answer.answer()) == answer.label()[0])
             .count();
     return reaching(
-        (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutAnswer::answer).toList());
+        (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutPrediction::answer).toList());
   }
 
   /**
    * The mean of several networks is less sure than each of them, but not less right. This returns
    * the temperature that makes it as sure as they are with theirs.
    */
-  static double forMean(double ofOne, EnsembleAnswers answers) {
+  static double forMean(double ofOne, EnsemblePredictions answers) {
     return reaching(confidence(answers.single(), ofOne), answers.means());
   }
 

@@ -21,7 +21,7 @@ public final class TemperatureScaling {
     for (int i = 0; i < sums.length; i++) {
       sums[i] = (float) (StrictMath.log(Math.max(probabilities[i], MIN_PROBABILITY)) / temperature);
     }
-    new Classes(sums.length).activate(sums, 0);
+    new ClassificationTarget(sums.length).activate(sums, 0);
     return sums;
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param unit about the mean of the label
  */
-public record TweedieDeviance(double unit, NumberLabel.Targets targets) implements NumberLoss {
+public record TweedieDeviance(double unit, NumberLabel.Targets targets) implements RegressionLoss {
   /** Answers beyond it only occur in a diverging training, and would overflow. */
   static final double LARGEST_ANSWER = 30;
 
@@ -80,8 +80,8 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
   }
 
   @Override
-  public RangeEnd rangeEnd(double margin) {
-    return new RangeEnd(0, Math.max(0, 1 + margin));
+  public IntervalBound rangeEnd(double margin) {
+    return new IntervalBound(0, Math.max(0, 1 + margin));
   }
 
   @Override
@@ -94,7 +94,7 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
    * side keeps it finite.
    */
   @Override
-  public double balancingShift(List<HeldOutAnswer> heldOut) {
+  public double balancingShift(List<HeldOutPrediction> heldOut) {
     double actual = heldOut.stream().mapToDouble(item -> encode(item.label()[0])).sum();
     double predicted =
         heldOut.stream().mapToDouble(item -> encode(targets.valueOf(item.answer()[0]))).sum();

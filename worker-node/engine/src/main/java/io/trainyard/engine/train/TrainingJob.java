@@ -11,7 +11,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.folds.Fold;
 import java.util.List;
 import java.util.Optional;
@@ -168,7 +168,7 @@ public record TrainingJob(
   }
 
   /** The test if the folds have learned it: each item has the answer of the one that did not. */
-  public EvaluationResult testOfFolds(List<HeldOutAnswer> pooled) {
+  public EvaluationResult testOfFolds(List<HeldOutPrediction> pooled) {
     return layout
         .target()
         .evaluate(pooled.stream().filter(answer -> answer.split() == Split.TEST).toList());

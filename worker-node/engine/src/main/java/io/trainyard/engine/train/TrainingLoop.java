@@ -6,7 +6,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.folds.HeldOutSample;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
@@ -40,7 +40,7 @@ public final class TrainingLoop implements RunningTraining {
   private double validationSeconds;
 
   /** The sampled answers of the last planned validation, which the test would compute again. */
-  private @Nullable List<HeldOutAnswer> lastValidated;
+  private @Nullable List<HeldOutPrediction> lastValidated;
 
   public TrainingLoop(
       TrainingJob job,
@@ -201,7 +201,7 @@ public final class TrainingLoop implements RunningTraining {
 
   private TrainingOutcome test() throws IOException {
     HeldOutSample sample = heldOutSample();
-    List<HeldOutAnswer> heldOut = new ArrayList<>();
+    List<HeldOutPrediction> heldOut = new ArrayList<>();
     listener.phaseStarted(TrainingPhase.TEST);
     Optional<EvaluationResult> test =
         splitEvaluator.evaluate(

@@ -6,8 +6,8 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.trees.BlendedTrees;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -56,22 +56,22 @@ public sealed interface TrainingOutcome {
       Hyperparameters hyperparameters,
       List<WorkerCountChange> workers,
       PhaseTimes phaseTimes,
-      List<HeldOutAnswer> heldOut,
-      List<AddedTrees> trees)
+      List<HeldOutPrediction> heldOut,
+      List<BlendedTrees> trees)
       implements TrainingOutcome {
     public Finished {
       networks = List.copyOf(networks);
       workers = List.copyOf(workers);
       heldOut = List.copyOf(heldOut);
-      trees = trees.isEmpty() ? Collections.nCopies(networks.size(), AddedTrees.NONE) : trees;
+      trees = trees.isEmpty() ? Collections.nCopies(networks.size(), BlendedTrees.NONE) : trees;
     }
 
     /** The same networks with trees that grew in so many seconds, and the results of both. */
     public Finished withTrees(
-        List<AddedTrees> added,
+        List<BlendedTrees> added,
         Optional<EvaluationResult> validated,
         EvaluationResult tested,
-        List<HeldOutAnswer> answers,
+        List<HeldOutPrediction> answers,
         double seconds) {
       PhaseTimes times = phaseTimes;
       return new Finished(

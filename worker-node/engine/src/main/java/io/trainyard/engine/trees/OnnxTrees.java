@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 
 /** Adds trees to an ONNX graph. */
 public final class OnnxTrees {
-  private final Trees trees;
+  private final TreeEnsemble trees;
 
   /** For each node of all trees: where it begins, its tree, and its number in that tree. */
   private final int[] starts;
@@ -19,7 +19,7 @@ public final class OnnxTrees {
   private final int[] treeOf;
   private final int[] numberOf;
 
-  private OnnxTrees(Trees trees) {
+  private OnnxTrees(TreeEnsemble trees) {
     this.trees = trees;
     this.starts = IntStream.range(0, trees.count()).flatMap(trees::nodes).toArray();
     this.treeOf = new int[starts.length];
@@ -34,7 +34,7 @@ public final class OnnxTrees {
   }
 
   /** Returns the weighted mean of a network's answers and those of the trees for flat items. */
-  public static String mix(OnnxGraph graph, AddedTrees added, String items, String answers) {
+  public static String mix(OnnxGraph graph, BlendedTrees added, String items, String answers) {
     if (added.byKind().isEmpty()) {
       return answers;
     }
@@ -103,7 +103,7 @@ public final class OnnxTrees {
   }
 
   private boolean isLeaf(int node) {
-    return number(node, 0) == Trees.LEAF;
+    return number(node, 0) == TreeEnsemble.LEAF;
   }
 
   private float number(int node, int offset) {

@@ -67,7 +67,7 @@ final class TargetEncoding {
     return valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), smoothing);
   }
 
-  /** The numbers for new rows, as {@link Trees} has them. */
+  /** The numbers for new rows, as {@link TreeEnsemble} has them. */
   float[] numbers() {
     float[] numbers = new float[2 + sums.length];
     numbers[0] = first;

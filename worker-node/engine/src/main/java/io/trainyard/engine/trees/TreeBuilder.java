@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 /** Builds one tree after the other, level by level, for the current gradients. For one thread. */
 final class TreeBuilder {
   private final BinnedColumn[] columns;
-  private final Gradients gradients;
-  private final TreeSettings.Growth growth;
-  private final SplitSearch search;
+  private final GradientsAndHessians gradients;
+  private final TreeHyperparameters.Growth growth;
+  private final HistogramSplitFinder search;
   private final SplittableRandom random;
   private final int[] candidates;
 
@@ -26,13 +26,13 @@ final class TreeBuilder {
   TreeBuilder(
       BinnedColumn[] columns,
       int rows,
-      Gradients gradients,
-      TreeSettings.Growth growth,
+      GradientsAndHessians gradients,
+      TreeHyperparameters.Growth growth,
       SplittableRandom random) {
     this.columns = columns;
     this.gradients = gradients;
     this.growth = growth;
-    this.search = new SplitSearch(columns, gradients, growth);
+    this.search = new HistogramSplitFinder(columns, gradients, growth);
     this.random = random;
     this.candidates = IntStream.range(0, columns.length).toArray();
     this.sample = new int[rows];

@@ -3,7 +3,7 @@ package io.trainyard.engine.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.ClassificationTarget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +47,7 @@ class ColumnRelevanceTest {
 
   private double[] weights(int classes, float[][] columns) {
     List<byte[]> bins = Stream.of(columns).map(ColumnRelevanceTest::bins).toList();
-    return ColumnRelevance.weights(sample, new Classes(classes), bins);
+    return ColumnRelevance.weights(sample, new ClassificationTarget(classes), bins);
   }
 
   private static byte[] bins(float[] values) {

@@ -15,7 +15,7 @@ import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.LocalTrees;
 import io.trainyard.engine.train.SteeringSource;
@@ -40,7 +40,7 @@ record AssessedTraining(
     implements AutoCloseable {
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
-    ValidationCurve curve = new ValidationCurve();
+    ValidationLossCurve curve = new ValidationLossCurve();
     TrainingListener listener =
         new TrainingListener() {
           @Override
@@ -70,7 +70,7 @@ record AssessedTraining(
   }
 
   /** Stores items in chunks of at most 5 MB. */
-  static SplitData split(List<ItemScan.Item> items, ModelProvenance model) {
+  static SplitData split(List<AssessmentItemReader.Item> items, ModelProvenance model) {
     int most =
         5_000_000 / (labels(model).bytes() + Float.BYTES * new ItemShape(model.itemShape()).size());
     return new InMemorySplitData(
@@ -80,11 +80,11 @@ record AssessedTraining(
             .toList());
   }
 
-  private static Chunk chunk(List<ItemScan.Item> items, ModelProvenance model) {
+  private static Chunk chunk(List<AssessmentItemReader.Item> items, ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
     ByteBuffer raw =
         ByteBuffer.allocate(items.size() * (labels(model).bytes() + Float.BYTES * shape.size()));
-    for (ItemScan.Item item : items) {
+    for (AssessmentItemReader.Item item : items) {
       labels(model).write(item.label(), raw);
       IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.numbers()[at]));
     }
@@ -103,9 +103,9 @@ record AssessedTraining(
   }
 
   /** The score of the model on other items. */
-  double score(List<ItemScan.Item> items) {
+  double score(List<AssessmentItemReader.Item> items) {
     double error =
-        Mean.errorOf(new ItemAnswerer(training).judged(training.model().networks(), items)).value();
+        SampleMean.errorOf(new ItemPredictor(training).judged(training.model().networks(), items)).value();
     return estimate().score().metric().isShare() ? 1 - error : error;
   }
 

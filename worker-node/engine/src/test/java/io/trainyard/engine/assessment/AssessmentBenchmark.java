@@ -15,7 +15,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.train.TableFiles;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class AssessmentBenchmark {
 
   private final ParsedDataset table;
   private final boolean embeddings;
-  private final List<ItemScan.Item> rows = new ArrayList<>();
+  private final List<AssessmentItemReader.Item> rows = new ArrayList<>();
 
   private AssessmentBenchmark(ParsedDataset table, boolean embeddings) throws IOException {
     this.table = table;
@@ -62,8 +62,8 @@ final class AssessmentBenchmark {
         numbers[i] = (float) table.features().get(i).value(numbers[i]);
       }
       rows.add(
-          new ItemScan.Item(
-              new Position(Split.TEST, row), table.training().labelValues(row), numbers));
+          new AssessmentItemReader.Item(
+              new ItemPosition(Split.TEST, row), table.training().labelValues(row), numbers));
     }
   }
 
@@ -100,10 +100,10 @@ final class AssessmentBenchmark {
   private String measure(int items, int percentSwapped, Random random) throws IOException {
     Collections.shuffle(rows, random);
     int size = Math.min(items, rows.size() * 4 / 5);
-    List<ItemScan.Item> sample = new ArrayList<>(rows.subList(0, size));
-    Set<Position> swapped = swap(sample.subList(0, size * percentSwapped / 100), random);
+    List<AssessmentItemReader.Item> sample = new ArrayList<>(rows.subList(0, size));
+    Set<ItemPosition> swapped = swap(sample.subList(0, size * percentSwapped / 100), random);
     Collections.shuffle(sample, random);
-    Map<String, List<ItemScan.Item>> splits =
+    Map<String, List<AssessmentItemReader.Item>> splits =
         Map.of(
             "test",
             sample.subList(0, size / 6),
@@ -140,18 +140,18 @@ final class AssessmentBenchmark {
     }
   }
 
-  private Set<Position> swap(List<ItemScan.Item> items, Random random) {
+  private Set<ItemPosition> swap(List<AssessmentItemReader.Item> items, Random random) {
     int classes = table.balance().names().size();
     items.replaceAll(
         item ->
-            new ItemScan.Item(
+            new AssessmentItemReader.Item(
                 item.position(),
                 new double[] {(item.label()[0] + 1 + random.nextInt(classes - 1)) % classes},
                 item.numbers()));
-    return items.stream().map(ItemScan.Item::position).collect(Collectors.toSet());
+    return items.stream().map(AssessmentItemReader.Item::position).collect(Collectors.toSet());
   }
 
-  private AssessedTraining train(Function<String, List<ItemScan.Item>> splits) throws IOException {
+  private AssessedTraining train(Function<String, List<AssessmentItemReader.Item>> splits) throws IOException {
     List<String> classes = table.balance().names();
     List<Integer> shape = table.training().itemShape().dimensions();
     Hyperparameters settings =

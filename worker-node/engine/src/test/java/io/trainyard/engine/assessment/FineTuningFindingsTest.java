@@ -18,7 +18,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -49,8 +49,8 @@ class FineTuningFindingsTest {
 
   @Test
   void validationItemsCountUnlessTheyHaveChosenTheEpoch() {
-    List<HeldOutAnswer> frozen = answers(Split.VALIDATION, 400, 200);
-    List<HeldOutAnswer> tuned = answers(Split.VALIDATION, 400, 400);
+    List<HeldOutPrediction> frozen = answers(Split.VALIDATION, 400, 200);
+    List<HeldOutPrediction> tuned = answers(Split.VALIDATION, 400, 400);
     assertThat(compare(SETTINGS, frozen, tuned).rejectsFineTuning()).isFalse();
     assertThat(
             compare(SETTINGS.with(HyperparameterCatalog.KEEP, "best"), frozen, tuned)
@@ -72,11 +72,11 @@ class FineTuningFindingsTest {
   }
 
   /** The first 20 of 400 items are cases. */
-  private static List<HeldOutAnswer> alarms(int first) {
+  private static List<HeldOutPrediction> alarms(int first) {
     return IntStream.range(0, 400)
         .mapToObj(
             i ->
-                new HeldOutAnswer(
+                new HeldOutPrediction(
                     Split.TEST,
                     i,
                     new double[] {i < 20 ? 1 : 0},
@@ -106,7 +106,7 @@ class FineTuningFindingsTest {
   }
 
   private static Finding compare(
-      Hyperparameters settings, List<HeldOutAnswer> frozen, List<HeldOutAnswer> tuned) {
+      Hyperparameters settings, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
     ChunkCodec codec =
         new ChunkCodec(
             ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2));
@@ -123,11 +123,11 @@ class FineTuningFindingsTest {
         tuned);
   }
 
-  private static List<HeldOutAnswer> answers(Split split, int items, int right) {
+  private static List<HeldOutPrediction> answers(Split split, int items, int right) {
     return IntStream.range(0, items)
         .mapToObj(
             i ->
-                new HeldOutAnswer(
+                new HeldOutPrediction(
                     split,
                     i,
                     new double[1],

@@ -10,7 +10,7 @@ import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.List;
@@ -131,15 +131,15 @@ class FoldAssessmentTest {
             .sizes(100, 100);
 
     try (AssessedTraining run = sample.train(UnaryOperator.identity())) {
-      ItemAnswerer answers = new ItemAnswerer(run.training());
-      List<ItemScan.Item> fresh = sample.items(Split.TEST);
+      ItemPredictor answers = new ItemPredictor(run.training());
+      List<AssessmentItemReader.Item> fresh = sample.items(Split.TEST);
       double single =
           run.training().model().networks().stream()
-              .mapToDouble(network -> Mean.errorOf(answers.judged(List.of(network), fresh)).value())
+              .mapToDouble(network -> SampleMean.errorOf(answers.judged(List.of(network), fresh)).value())
               .average()
               .orElseThrow();
 
-      assertThat(AveragingGain.of(run.training(), answers, List.of()))
+      assertThat(EnsembleGain.of(run.training(), answers, List.of()))
           .isGreaterThan(0.03)
           .isCloseTo(1 - run.score(fresh) / single, within(1e-4));
     }

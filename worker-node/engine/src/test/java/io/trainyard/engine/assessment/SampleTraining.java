@@ -13,7 +13,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -148,16 +148,16 @@ final class SampleTraining {
   }
 
   /** The numbers and the label of each item of a split. */
-  List<ItemScan.Item> items(Split split) {
+  List<AssessmentItemReader.Item> items(Split split) {
     int count = split == Split.TRAINING ? training : heldOut;
     Random random = new Random(1000L * split.name().hashCode());
-    List<ItemScan.Item> made = new ArrayList<>();
+    List<AssessmentItemReader.Item> made = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       float[] numbers = new float[shape.size()];
       IntStream.range(0, numbers.length).forEach(at -> numbers[at] = (float) random.nextGaussian());
       made.add(
-          new ItemScan.Item(
-              new Position(split, i), new double[] {items.label(numbers, random)}, numbers));
+          new AssessmentItemReader.Item(
+              new ItemPosition(split, i), new double[] {items.label(numbers, random)}, numbers));
     }
     return made;
   }

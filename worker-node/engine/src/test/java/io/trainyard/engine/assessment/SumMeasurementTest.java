@@ -7,10 +7,10 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.JudgedAnswer.OfNumber;
-import io.trainyard.engine.targets.Numbers;
-import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.ScoredPrediction.NumberPrediction;
+import io.trainyard.engine.targets.RegressionTarget;
+import io.trainyard.engine.targets.ItemPosition;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -43,14 +43,14 @@ class SumMeasurementTest {
       double predicted,
       int heldOut,
       long leftOut) {
-    SumMeasurement measurement = new SumMeasurement(Numbers.of(label, answer));
+    SumMeasurement measurement = new SumMeasurement(RegressionTarget.of(label, answer));
     IntStream.range(0, 1000).mapToDouble(amounts).forEach(measurement::add);
-    List<OfNumber> answers =
+    List<NumberPrediction> answers =
         IntStream.range(0, heldOut)
             .mapToObj(
                 row ->
-                    new OfNumber(
-                        new Position(Split.TEST, row), amounts.applyAsDouble(row), predicted, 0))
+                    new NumberPrediction(
+                        new ItemPosition(Split.TEST, row), amounts.applyAsDouble(row), predicted, 0))
             .toList();
     return ERRORS.withSums(measurement.sums(answers, false, leftOut)).sentence();
   }
@@ -125,17 +125,17 @@ class SumMeasurementTest {
 
   @Test
   void expectedValuesOfAmountsWithRefundsAreShiftedToTheirMean() {
-    List<HeldOutAnswer> low =
+    List<HeldOutPrediction> low =
         DoubleStream.of(0, 0, 0, -400, 900)
             .mapToObj(
                 amount ->
-                    new HeldOutAnswer(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
+                    new HeldOutPrediction(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
             .toList();
-    Calibration balanced = Numbers.of(SIGNED, Sums.EXPECTED).calibrate(low);
+    Calibration balanced = RegressionTarget.of(SIGNED, Sums.EXPECTED).calibrate(low);
 
     assertThat(SIGNED.targets().valueOf(balanced.apply(new float[] {-0.4f})[0]))
         .isBetween(99.9, 100.1);
-    assertThat(Numbers.of(SIGNED, Sums.TYPICAL).calibrate(low).shift()).isNull();
+    assertThat(RegressionTarget.of(SIGNED, Sums.TYPICAL).calibrate(low).shift()).isNull();
   }
 
   @Test

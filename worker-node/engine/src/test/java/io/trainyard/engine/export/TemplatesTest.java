@@ -3,11 +3,11 @@ package io.trainyard.engine.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.engine.export.label.NumberExport;
+import io.trainyard.engine.export.label.RegressionExport;
 import org.junit.jupiter.api.Test;
 
 class TemplatesTest {
-  private final Templates numbers = Templates.beside(NumberExport.class, "numbers/");
+  private final Templates numbers = Templates.beside(RegressionExport.class, "numbers/");
 
   @Test
   void aValueIsNeitherEscapedNorReadAsATemplate() {

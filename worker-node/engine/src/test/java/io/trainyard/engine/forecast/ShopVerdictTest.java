@@ -82,21 +82,21 @@ class ShopVerdictTest {
 
   private static List<Backtest> backtests(
       ForecastPreparation model, List<Series> all, Forecaster member) {
-    return new Backtests(model, new ForecastEnsemble(model, Map.of("only", member)), () -> {})
+    return new Backtester(model, new ForecastEnsemble(model, Map.of("only", member)), () -> {})
         .run(all);
   }
 
-  private static BacktestVerdict verdict(
+  private static BacktestMetrics verdict(
       ReadingOptions.Combine combine, Forecaster member, Series... all) {
     ForecastPreparation model = model(List.of(all), combine);
-    return new BacktestVerdict(model, backtests(model, List.of(all), member));
+    return new BacktestMetrics(model, backtests(model, List.of(all), member));
   }
 
-  private static BacktestVerdict verdict(Series... all) {
+  private static BacktestMetrics verdict(Series... all) {
     return verdict(ReadingOptions.Combine.SUM, LEVEL, all);
   }
 
-  private static Estimate estimate(BacktestVerdict verdict) {
+  private static Estimate estimate(BacktestMetrics verdict) {
     return Objects.requireNonNull(verdict.estimate());
   }
 
@@ -146,7 +146,7 @@ class ShopVerdictTest {
 
   @Test
   void theVerdictIsPerDayAndNamesTheWorstSeries() {
-    BacktestVerdict verdict = verdict(noisy("large", 300, 1000, 50), noisy("small", 300, 100, 20));
+    BacktestMetrics verdict = verdict(noisy("large", 300, 1000, 50), noisy("small", 300, 100, 20));
 
     List<SeriesScore> series = verdict.series(Map.of());
 
@@ -197,7 +197,7 @@ class ShopVerdictTest {
                 .toList();
     List<Series> shops =
         IntStream.range(0, 20).mapToObj(i -> noisy("s" + i, 200, 100, 10)).toList();
-    List<BacktestVerdict> unclear =
+    List<BacktestMetrics> unclear =
         shops.stream()
             .map(series -> verdict(ReadingOptions.Combine.SUM, weekBefore, series))
             .filter(verdict -> !estimate(verdict).beatsBaseline())
@@ -213,7 +213,7 @@ class ShopVerdictTest {
 
   /** For a forecast that is its own baseline. */
   private static String advice(Series series) {
-    BacktestVerdict verdict =
+    BacktestMetrics verdict =
         verdict(ReadingOptions.Combine.SUM, new SeasonalNaive(7, HORIZON), series);
     List<Finding> findings =
         new ForecastFindings(verdict.model(), List.of(series), verdict).of(null);
@@ -228,8 +228,8 @@ class ShopVerdictTest {
     ForecastPreparation model = model(all, ReadingOptions.Combine.SUM);
     List<Backtest> measuring = backtests(model, all.subList(0, 18), LEVEL);
     List<Double> margins = new ConformalIntervals(model).measured(measuring);
-    double share = new Totals(model).measured(measuring, margins);
-    Totals totals = new Totals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
+    double share = new HorizonTotals(model).measured(measuring, margins);
+    HorizonTotals totals = new HorizonTotals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
 
     List<Boolean> held = new ArrayList<>();
     for (Backtest test : backtests(model, all.subList(18, 36), LEVEL)) {
@@ -286,12 +286,12 @@ class ShopVerdictTest {
               .toList();
 
   private static Optional<Shock> shock(Series series) {
-    BacktestVerdict verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
+    BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
     return Shock.among(new ConformalIntervals(verdict.model()).byOrigin(verdict.backtests()));
   }
 
   private static double firstWidth(Series series, Shock shock) {
-    BacktestVerdict verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
+    BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
     ConformalIntervals margins = new ConformalIntervals(verdict.model());
     return margins.widths(series, margins.measured(shock.removedFrom(verdict.backtests())))[0];
   }
@@ -314,7 +314,7 @@ class ShopVerdictTest {
             null);
 
     List<Finding> findings =
-        new ForecastFindings(model, List.of(series), new BacktestVerdict(model, List.of()))
+        new ForecastFindings(model, List.of(series), new BacktestMetrics(model, List.of()))
             .of(null);
 
     assertThat(findings)

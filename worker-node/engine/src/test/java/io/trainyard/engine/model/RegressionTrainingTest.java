@@ -12,7 +12,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.RegressionTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +26,7 @@ class RegressionTrainingTest {
           20,
           new NumberLabel.Levels(0, 100, 20, 10),
           new NumberLabel.Targets(0, 100, null, 20, 10));
-  private static final Numbers NUMBERS = new Numbers(LABEL);
+  private static final RegressionTarget NUMBERS = new RegressionTarget(LABEL);
 
   private static Batch batch(double... values) {
     Batch batch = new Batch(values.length, new int[] {0});
@@ -52,7 +52,7 @@ class RegressionTrainingTest {
         new NetworkLayout(
             ModelType.MLP,
             ItemShape.of(1),
-            Numbers.of(skewed, answer),
+            RegressionTarget.of(skewed, answer),
             NetworkArchitecture.of(ModelType.MLP, settings));
     Network fast = Network.initialise(layout, settings);
     Network reference = Network.withDl4jLayers(layout, settings);

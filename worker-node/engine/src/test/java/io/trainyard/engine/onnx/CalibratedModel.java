@@ -24,7 +24,7 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,9 +62,9 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
             split(shape, items.subList(0, cut)),
             rest,
             rest);
-    List<HeldOutAnswer> heldOut =
+    List<HeldOutPrediction> heldOut =
         Collections.nCopies(
-            8, new HeldOutAnswer(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
+            8, new HeldOutPrediction(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
     TestModels.write(ModelCalibrator.addTo(both, job, heldOut, () -> {}), file);
     return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));

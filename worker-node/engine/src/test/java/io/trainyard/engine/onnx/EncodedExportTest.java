@@ -11,10 +11,10 @@ import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.TinyWeights;
 import io.trainyard.engine.encoder.WeightsSource;
-import io.trainyard.engine.familiarity.ColumnRanges;
-import io.trainyard.engine.familiarity.ItemPart;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.familiarity.Prototypes;
+import io.trainyard.engine.novelty.ColumnRanges;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.novelty.Prototypes;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.table.export.ColumnInputs;
 import java.io.OutputStream;
@@ -83,7 +83,7 @@ class EncodedExportTest {
   void theProgramMarksATextThatIsFarFromThePrototypes() throws Exception {
     EncodedSample plain =
         EncodedSample.row(Encoder.NONE, List.of(TableSample.number("stars", 3, 1)));
-    ItemPart words = new ItemPart(3, HashedWords.SIZE);
+    FeatureSlice words = new FeatureSlice(3, HashedWords.SIZE);
     float[] own;
     try (Embedder embedder = plain.model().provenance().embedding().orElseThrow().open(weights)) {
       own = words.of(embedder.embed(List.of(plain.item()))[0]);
@@ -106,7 +106,7 @@ class EncodedExportTest {
     TestModels.write(sample.model(), stored);
 
     try (OutputStream out = Files.newOutputStream(download)) {
-      ModelWithEncoder.write(stored, sample.preparation(), weights, out);
+      ModelWithEncoderExport.write(stored, sample.preparation(), weights, out);
     }
 
     ExampleRuns.unpack(download, folder);
@@ -130,7 +130,7 @@ class EncodedExportTest {
     sample.exportTo(folder, weights);
     String printed = ExampleRuns.java(folder, "onnxruntime", "photo.png");
     try (OutputStream out = Files.newOutputStream(folder.resolve("download.zip"))) {
-      ModelWithEncoder.write(stored, sample.preparation(), weights, out);
+      ModelWithEncoderExport.write(stored, sample.preparation(), weights, out);
     }
     Path download = Files.createDirectory(folder.resolve("download"));
     ExampleRuns.unpack(folder.resolve("download.zip"), download);

@@ -23,7 +23,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -144,7 +144,7 @@ class ExpectedValuesTest {
     Assessment found =
         Assessor.assess(
                 new FinishedTraining(model, job, finished.heldOut(), () -> {}),
-                new ValidationCurve(),
+                new ValidationLossCurve(),
                 DataChanges.NONE)
             .orElseThrow()
             .assessment();

@@ -27,7 +27,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
@@ -138,7 +138,7 @@ class NumberModelTest {
 
   private static PredictedNumber predict(TrainedModel model, double size) {
     float answer = model.predict(List.of(new float[] {(float) size}))[0][0];
-    return new Numbers(PRICE).prediction(answer, model.provenance().rangeMargin());
+    return new RegressionTarget(PRICE).prediction(answer, model.provenance().rangeMargin());
   }
 
   @Test

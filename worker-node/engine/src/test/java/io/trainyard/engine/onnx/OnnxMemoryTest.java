@@ -10,7 +10,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.BlendedTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -33,7 +33,7 @@ class OnnxMemoryTest {
         new ModelParameters(
             provenance,
             List.of(ByteBuffer.allocateDirect(bytes)),
-            List.of(AddedTrees.NONE),
+            List.of(BlendedTrees.NONE),
             null,
             null);
     // The first export also loads classes.

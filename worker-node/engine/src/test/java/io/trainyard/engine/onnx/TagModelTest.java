@@ -25,13 +25,13 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.tags.Tags;
+import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
@@ -105,7 +105,7 @@ class TagModelTest {
 
   private static String predict(TrainedModel model, float size) {
     float[] answer = model.predict(List.of(new float[] {size}))[0];
-    return Tags.prediction(answer, model.provenance().labels(), model.provenance().calibration())
+    return MultiLabelTarget.prediction(answer, model.provenance().labels(), model.provenance().calibration())
         .text();
   }
 
@@ -114,7 +114,7 @@ class TagModelTest {
     Assessment assessment =
         Assessor.assess(
                 new FinishedTraining(model, job, finished.heldOut(), () -> {}),
-                new ValidationCurve(),
+                new ValidationLossCurve(),
                 DataChanges.NONE)
             .orElseThrow()
             .assessment();

@@ -54,16 +54,16 @@ class RocAnalysisTest {
 
   /** Takes the probabilities of the second class for the items of each class. */
   private static ThresholdCurve curve(double[] ofFirst, double[] ofSecond) {
-    Stream<JudgedAnswer.OfClass> answers =
+    Stream<ScoredPrediction.ClassPrediction> answers =
         Stream.concat(
             Arrays.stream(ofFirst).mapToObj(score -> answer(0, score)),
             Arrays.stream(ofSecond).mapToObj(score -> answer(1, score)));
     return Objects.requireNonNull(RocAnalysis.curve(answers.toList(), NAMES));
   }
 
-  private static JudgedAnswer.OfClass answer(int actual, double second) {
-    return new JudgedAnswer.OfClass(
-        new Position(Split.TEST, 0),
+  private static ScoredPrediction.ClassPrediction answer(int actual, double second) {
+    return new ScoredPrediction.ClassPrediction(
+        new ItemPosition(Split.TEST, 0),
         actual,
         second > 0.5 ? 1 : 0,
         (float) Math.max(second, 1 - second),

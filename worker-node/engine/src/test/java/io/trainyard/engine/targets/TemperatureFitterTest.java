@@ -17,19 +17,19 @@ class TemperatureFitterTest {
   private final Random random = new Random(5);
 
   /** An answer whose true probabilities are distorted by a temperature. */
-  private HeldOutAnswer answer(double distortion) {
+  private HeldOutPrediction answer(double distortion) {
     float[] truth = {(float) (3 * random.nextGaussian()), 0, (float) random.nextGaussian()};
-    new Classes(3).activate(truth, 0);
+    new ClassificationTarget(3).activate(truth, 0);
     double draw = random.nextDouble();
     int label = draw < truth[0] ? 0 : draw < truth[0] + truth[1] ? 1 : 2;
-    return new HeldOutAnswer(
+    return new HeldOutPrediction(
         Split.TEST, 0, new double[] {label}, TemperatureScaling.apply(truth, distortion));
   }
 
   @ParameterizedTest
   @ValueSource(doubles = {0.3, 1, 3})
   void undoesADistortion(double distortion) {
-    List<HeldOutAnswer> answers = Stream.generate(() -> answer(distortion)).limit(4000).toList();
+    List<HeldOutPrediction> answers = Stream.generate(() -> answer(distortion)).limit(4000).toList();
 
     assertThat(TemperatureFitter.fit(answers) * distortion).isCloseTo(1, within(0.1));
   }
@@ -41,7 +41,7 @@ class TemperatureFitterTest {
 
     double fitted =
         TemperatureFitter.fit(
-            Collections.nCopies(18, new HeldOutAnswer(Split.TEST, 0, new double[] {0}, answer)));
+            Collections.nCopies(18, new HeldOutPrediction(Split.TEST, 0, new double[] {0}, answer)));
 
     assertThat(TemperatureScaling.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
   }
@@ -49,8 +49,8 @@ class TemperatureFitterTest {
   @Test
   void theMeanOfNetworksThatDisagreeBecomesAsSureAsTheyAre() {
     float[] first = {0.9f, 0.1f};
-    EnsembleAnswers answers =
-        new EnsembleAnswers(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
+    EnsemblePredictions answers =
+        new EnsemblePredictions(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
 
     double fitted = TemperatureFitter.forMean(1, answers);
 
@@ -63,7 +63,7 @@ class TemperatureFitterTest {
   void certainMistakesGiveTheHighestTemperature() {
     double fitted =
         TemperatureFitter.fit(
-            List.of(new HeldOutAnswer(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
+            List.of(new HeldOutPrediction(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
     assertThat(fitted).isBetween(0.99 * TemperatureScaling.HIGHEST, TemperatureScaling.HIGHEST);
   }

@@ -2,7 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.train.blend.TreeBlend;
 import io.trainyard.engine.train.blend.TreeTrainer;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ public final class LocalTrees {
       throws IOException {
     TreeTrainer learner = new TreeTrainer(job);
     List<TreeTrainer.Job> jobs = learner.jobs();
-    List<Trees> trees = learner.train(jobs, () -> false).orElseThrow();
+    List<TreeEnsemble> trees = learner.train(jobs, () -> false).orElseThrow();
     var grown =
         IntStream.range(0, jobs.size()).boxed().collect(Collectors.toMap(jobs::get, trees::get));
     return new TreeBlend(job, networks, grown, () -> {}).finish(0);

@@ -12,7 +12,7 @@ import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class SettingsEffectTest {
   }
 
   private EvaluationResult evaluate(Network network) throws IOException {
-    Evaluator result = new Classes(10).newEvaluator();
+    Evaluator result = new ClassificationTarget(10).newEvaluator();
     Batch batch = network.newBatch(256);
     try (ItemStream items = held.inOrder()) {
       while (items.next(batch)) {

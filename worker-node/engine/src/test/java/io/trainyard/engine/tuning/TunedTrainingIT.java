@@ -33,7 +33,7 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.PredictingModel;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
@@ -179,7 +179,7 @@ class TunedTrainingIT {
         new TemporaryFolder(folder, 0));
   }
 
-  private void assertAnswers(PredictingModel model, HeldOutAnswer expected) throws IOException {
+  private void assertAnswers(PredictingModel model, HeldOutPrediction expected) throws IOException {
     try (Embedder embedder = RUN.embedding().orElseThrow().open(weights.with(model.adapters()))) {
       assertThat(model.predict(List.of(embedder.embed(List.of(item((int) expected.index())))))[0])
           .containsExactly(expected.answer(), within(1e-5f));

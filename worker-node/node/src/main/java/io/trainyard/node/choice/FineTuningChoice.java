@@ -14,7 +14,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.engine.assessment.PairedAnswers;
+import io.trainyard.engine.assessment.PairedComparison;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.tuning.TunableEncoder;
 import java.util.List;
@@ -88,7 +88,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
       throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MAX_ITEMS));
     }
     if (!canCompare(data)) {
-      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedAnswers.MIN_ITEMS));
+      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedComparison.MIN_ITEMS));
     }
     for (HyperparameterDefinition<?> setting : EXCLUDED) {
       if (DatasetCompatibility.isChosen(spec, setting)) {
@@ -99,7 +99,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
   }
 
   static boolean canCompare(TrainingData data) {
-    return data.view().items() - data.view().trainingItems() >= PairedAnswers.MIN_ITEMS;
+    return data.view().items() - data.view().trainingItems() >= PairedComparison.MIN_ITEMS;
   }
 
   static TrainyardException refusal(String why) {

@@ -9,7 +9,7 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.engine.encoder.SplitEncoder;
-import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.EnumMap;
 import java.util.List;
@@ -98,7 +98,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   private double pretrainedSeconds(Hyperparameters settings) {
     return Encoder.of(settings)
         .flatMap(encoder -> data.kind().wholeTables())
-        .map(WholeTables::pretrainedSeconds)
+        .map(WholeTablePredictor::pretrainedSeconds)
         .orElse(0.0);
   }
 

@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.Assessor;
-import io.trainyard.engine.assessment.TrainingAnswers;
+import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.QuantizedChange;
 import io.trainyard.engine.train.parallel.SharePlanner.Pace;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * Lets helpers answer items after the last epoch, while the owner tests the model. They begin with
  * the last items and the owner with the first, so it never waits. For the training thread.
  */
-public final class HelperAnswers implements TrainingAnswers, AutoCloseable {
+public final class HelperAnswers implements TrainingPredictions, AutoCloseable {
 
   /** 8 MB. */
   private static final int MAX_NUMBERS = 2_000_000;

@@ -1,7 +1,7 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.blend.TreeTrainer;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ public final class TreeJobs implements SharedJobs {
   private final Function<Runnable, TreeTrainer> loader;
   private final LongSupplier nanoTime;
   private final Map<String, TreeTrainer.Job> jobs = new LinkedHashMap<>();
-  private final Map<TreeTrainer.Job, Trees> grown = new HashMap<>();
+  private final Map<TreeTrainer.Job, TreeEnsemble> grown = new HashMap<>();
   private @Nullable TreeTrainer learner;
   private @Nullable JobOwner owner;
 
@@ -41,7 +41,7 @@ public final class TreeJobs implements SharedJobs {
   }
 
   /** For the owner: gets all jobs done, unless the listener throws. */
-  public Map<TreeTrainer.Job, Trees> finish(JobOwner.Listener listener, WorkLedger ledger) {
+  public Map<TreeTrainer.Job, TreeEnsemble> finish(JobOwner.Listener listener, WorkLedger ledger) {
     JobOwner finishing = owner(listener, ledger);
     try {
       finishing.finish(missing());
@@ -84,7 +84,7 @@ public final class TreeJobs implements SharedJobs {
 
   private Optional<String> fetch(String job) {
     Optional<String> worker = worker(job);
-    Optional<Trees> trees =
+    Optional<TreeEnsemble> trees =
         worker.flatMap(by -> board.exchange().get(job)).map(Objects.requireNonNull(learner)::read);
     trees.ifPresent(found -> grown.put(jobs.get(job), found));
     return worker.filter(by -> trees.isPresent());
@@ -106,7 +106,7 @@ public final class TreeJobs implements SharedJobs {
   @Override
   public void run(List<String> names, Runnable step) {
     try {
-      List<Trees> results =
+      List<TreeEnsemble> results =
           Objects.requireNonNull(learner)
               .train(
                   names.stream().map(jobs::get).toList(),
@@ -120,7 +120,7 @@ public final class TreeJobs implements SharedJobs {
     }
   }
 
-  private void keep(String job, Trees trees) {
+  private void keep(String job, TreeEnsemble trees) {
     if (owner != null) {
       grown.put(jobs.get(job), trees);
     } else {

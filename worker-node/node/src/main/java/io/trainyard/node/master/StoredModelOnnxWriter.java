@@ -7,7 +7,7 @@ import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ModelWithoutItems;
-import io.trainyard.engine.onnx.ModelWithEncoder;
+import io.trainyard.engine.onnx.ModelWithEncoderExport;
 import io.trainyard.engine.onnx.OnnxPackage;
 import io.trainyard.node.cache.StoredFiles;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public record StoredModelOnnxWriter(
             return false;
           }
           try {
-            ModelWithEncoder.write(file, preparations.apply(provenance), weights, out);
+            ModelWithEncoderExport.write(file, preparations.apply(provenance), weights, out);
             return true;
           } catch (OnnxRefusedException noEncoderGraph) {
             // The download of such a model is its stored file.

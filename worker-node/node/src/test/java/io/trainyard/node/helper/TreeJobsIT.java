@@ -14,7 +14,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeTrainer;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.testing.RealServices;
@@ -67,7 +67,7 @@ class TreeJobsIT {
     helper.prepare(() -> {});
     helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
 
-    Map<TreeTrainer.Job, Trees> grown =
+    Map<TreeTrainer.Job, TreeEnsemble> grown =
         jobs("worker-1", System::nanoTime).finish(listener(() -> {}), ledger);
 
     assertThat(workers).containsExactlyInAnyOrder("worker-2", "worker-1", "worker-1", "worker-1");

@@ -3,7 +3,7 @@ package io.trainyard.engine.forecast.classical;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.forecast.Forecaster;
-import io.trainyard.engine.forecast.classical.SmoothingModel.Fit;
+import io.trainyard.engine.forecast.classical.EtsModel.Fit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +18,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
 
   @Override
   public List<double[]> forecast(List<Series> pasts) {
-    return EachSeries.forecast(pasts, step, horizon, this::forecastOne);
+    return PerSeriesPipeline.forecast(pasts, step, horizon, this::forecastOne);
   }
 
   private double[] forecastOne(double[] values, int season) {
@@ -43,23 +43,23 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
 
   private List<Fit> fits(double[] values, int length) {
     boolean positive = Arrays.stream(values).allMatch(value -> value > 0);
-    List<Season> seasons = new ArrayList<>(List.of(Season.none()));
+    List<Seasonality> seasons = new ArrayList<>(List.of(Seasonality.none()));
     if (length > 1) {
-      seasons.add(Season.of(values, length, false));
-      Season factors = Season.of(values, length, true);
+      seasons.add(Seasonality.of(values, length, false));
+      Seasonality factors = Seasonality.of(values, length, true);
       if (factors.factors()) {
         seasons.add(factors);
       }
     }
     List<Fit> fits = new ArrayList<>();
-    for (Season season : seasons) {
+    for (Seasonality season : seasons) {
       for (boolean trended : List.of(false, true)) {
         // Factors with absolute errors are numerically unstable.
         if (!season.factors()) {
-          fits.add(new SmoothingModel(values, season, trended, false).fit(horizon));
+          fits.add(new EtsModel(values, season, trended, false).fit(horizon));
         }
         if (positive) {
-          fits.add(new SmoothingModel(values, season, trended, true).fit(horizon));
+          fits.add(new EtsModel(values, season, trended, true).fit(horizon));
         }
       }
     }

@@ -16,18 +16,18 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
 
   @Override
   public List<double[]> forecast(List<Series> pasts) {
-    return EachSeries.forecast(pasts, step, horizon, this::forecastOne);
+    return PerSeriesPipeline.forecast(pasts, step, horizon, this::forecastOne);
   }
 
   private double[] forecastOne(double[] values, int length) {
     boolean seasonal = length > 1 && repeatsAfter(values, length);
-    Season season = seasonal ? Season.of(values, length, true) : Season.none();
+    Seasonality season = seasonal ? Seasonality.of(values, length, true) : Seasonality.none();
     return season.around(values, this::drifting);
   }
 
   private double[] drifting(double[] values) {
-    SmoothingModel.Fit fit = new SmoothingModel(values, Season.none(), false, false).fit(horizon);
-    double drift = SmoothingModel.slope(values) / 2;
+    EtsModel.Fit fit = new EtsModel(values, Seasonality.none(), false, false).fit(horizon);
+    double drift = EtsModel.slope(values) / 2;
     // The level lags behind by the mean age of the values in it.
     double lag = 0;
     for (int i = 0; i < values.length; i++) {

@@ -66,7 +66,7 @@ public final class ColumnInputs {
     for (int i = 0; i < categories.size(); i++) {
       String texts = separate ? textInputs.get(i) : graph.columns(textInputs.get(0), i);
       parts.add(oneHot(categories.get(i), texts));
-      parts.addAll(PartNumbers.of(graph, categories.get(i), texts));
+      parts.addAll(OnnxCellParts.of(graph, categories.get(i), texts));
     }
     return graph.columns(sideBySide(parts), order(table));
   }
@@ -116,7 +116,7 @@ public final class ColumnInputs {
     String usable =
         graph.apply("Less", graph.apply("Abs", scaled), graph.number(RowPreparer.FARTHEST));
     String own = graph.apply("Where", usable, scaled, standardisedFills());
-    DerivedNumbers further = new DerivedNumbers(graph, numbers, values, usable);
+    OnnxDerivedFeatures further = new OnnxDerivedFeatures(graph, numbers, values, usable);
     return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();
   }
 

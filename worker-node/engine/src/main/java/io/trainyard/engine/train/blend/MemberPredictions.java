@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.blend;
 
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.trees.TreeEnsemble;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
 record MemberPredictions(
-    HeldOutAnswer ofNetwork, float[] wanted, float[][] boosted, float[] forest) {
+    HeldOutPrediction ofNetwork, float[] wanted, float[][] boosted, float[] forest) {
   static final int STAGES = 7;
 
   /** From one stage to the next. */
   private static final double GROWTH = 1.6;
 
   /** The counts of boosted trees from which one is chosen; the last is that of all. */
-  static int[] counts(Trees boosted) {
+  static int[] counts(TreeEnsemble boosted) {
     return IntStream.range(0, STAGES)
         .map(stage -> (int) Math.ceil(boosted.count() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
         .toArray();
@@ -31,7 +31,7 @@ record MemberPredictions(
     return List.of(ofNetwork.answer(), boosted[stage], forest);
   }
 
-  HeldOutAnswer mixed(BlendWeights choice) {
+  HeldOutPrediction mixed(BlendWeights choice) {
     List<float[]> members = at(choice.stage());
     float[] weights = choice.weights();
     float[] mean = new float[wanted.length];

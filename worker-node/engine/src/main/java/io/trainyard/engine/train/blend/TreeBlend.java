@@ -6,14 +6,14 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.trees.TreeKind;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ import java.util.stream.LongStream;
 public record TreeBlend(
     TrainingJob job,
     TrainingOutcome.Finished networks,
-    Map<TreeTrainer.Job, Trees> grown,
+    Map<TreeTrainer.Job, TreeEnsemble> grown,
     Runnable step) {
   private static final int BATCH = 256;
 
@@ -56,9 +56,9 @@ public record TreeBlend(
     }
     List<BlendWeights> choices =
         ComputeThreads.shared().map(folds(), fold -> choice(fold, unlearned));
-    List<HeldOutAnswer> pooled =
+    List<HeldOutPrediction> pooled =
         unlearned.stream().map(item -> item.mixed(choices.get(item.ofNetwork().fold()))).toList();
-    List<HeldOutAnswer> all = new ArrayList<>();
+    List<HeldOutPrediction> all = new ArrayList<>();
     EvaluationResult test =
         job.trainsOnTestSplit() ? job.testOfFolds(pooled) : testApart(choices, all);
     all.addAll(pooled);
@@ -71,7 +71,7 @@ public record TreeBlend(
   }
 
   private List<MemberPredictions> answerAgain(Split split) throws IOException {
-    Map<Long, HeldOutAnswer> held = heldOut(split);
+    Map<Long, HeldOutPrediction> held = heldOut(split);
     List<MemberPredictions> answers = new ArrayList<>();
     if (!held.isEmpty()) {
       scan(
@@ -91,14 +91,14 @@ public record TreeBlend(
   }
 
   /** Adds the answers for those items to a list that the networks have kept theirs for. */
-  private EvaluationResult testApart(List<BlendWeights> choices, List<HeldOutAnswer> kept)
+  private EvaluationResult testApart(List<BlendWeights> choices, List<HeldOutPrediction> kept)
       throws IOException {
-    Map<Long, HeldOutAnswer> sampled = heldOut(Split.TEST);
+    Map<Long, HeldOutPrediction> sampled = heldOut(Split.TEST);
     Evaluator evaluator = target().newEvaluator();
     scan(
         Split.TEST,
         (first, batch) -> {
-          List<HeldOutAnswer> answers = ofAllFolds(choices, first, batch);
+          List<HeldOutPrediction> answers = ofAllFolds(choices, first, batch);
           FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputs());
           answers.forEach(answer -> flat.put(answer.answer()));
           evaluator.add(batch, flat.array());
@@ -107,23 +107,23 @@ public record TreeBlend(
     return evaluator.result();
   }
 
-  private List<HeldOutAnswer> ofAllFolds(List<BlendWeights> choices, long first, Batch batch)
+  private List<HeldOutPrediction> ofAllFolds(List<BlendWeights> choices, long first, Batch batch)
       throws IOException {
     int outputs = target().outputs();
-    List<HeldOutAnswer> ofNetworks = new ArrayList<>();
+    List<HeldOutPrediction> ofNetworks = new ArrayList<>();
     for (int fold = 0; fold < folds(); fold++) {
       float[] all = networks.networks().get(fold).predict(batch);
       for (int item = 0; item < batch.items(); item++) {
         float[] own = Arrays.copyOfRange(all, item * outputs, (item + 1) * outputs);
-        ofNetworks.add(new HeldOutAnswer(Split.TEST, first + item, batch.labelOf(item), own, fold));
+        ofNetworks.add(new HeldOutPrediction(Split.TEST, first + item, batch.labelOf(item), own, fold));
       }
     }
     return of(ofNetworks, first, batch, fold -> choices.get(fold).stage()).stream()
         .map(item -> item.mixed(choices.get(item.ofNetwork().fold())))
-        .collect(Collectors.groupingBy(HeldOutAnswer::index, TreeMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(HeldOutPrediction::index, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(HeldOutAnswer::mean)
+        .map(HeldOutPrediction::mean)
         .toList();
   }
 
@@ -135,10 +135,10 @@ public record TreeBlend(
         ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
   }
 
-  private AddedTrees chosen(int fold, BlendWeights choice) {
-    Trees boosted = trees(fold, TreeKind.BOOSTED);
-    Trees forest = trees(fold, TreeKind.FOREST);
-    return new AddedTrees(
+  private BlendedTrees chosen(int fold, BlendWeights choice) {
+    TreeEnsemble boosted = trees(fold, TreeKind.BOOSTED);
+    TreeEnsemble forest = trees(fold, TreeKind.FOREST);
+    return new BlendedTrees(
         Map.of(
             TreeKind.BOOSTED,
             boosted.first(MemberPredictions.counts(boosted)[choice.stage()], choice.boosted()),
@@ -148,16 +148,16 @@ public record TreeBlend(
 
   /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
   private List<MemberPredictions> of(
-      List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage)
+      List<HeldOutPrediction> held, long first, Batch batch, IntUnaryOperator lastStage)
       throws IOException {
-    Map<Long, List<HeldOutAnswer>> byPiece =
+    Map<Long, List<HeldOutPrediction>> byPiece =
         held.stream()
             .collect(
                 Collectors.groupingBy(
                     answer -> (answer.index() - first) / PIECE * folds() + answer.fold(),
                     TreeMap::new,
                     Collectors.toList()));
-    List<List<HeldOutAnswer>> pieces = List.copyOf(byPiece.values());
+    List<List<HeldOutPrediction>> pieces = List.copyOf(byPiece.values());
     return ComputeThreads.shared()
         .map(pieces.size(), i -> ofOneFold(pieces.get(i), first, batch, lastStage))
         .stream()
@@ -167,13 +167,13 @@ public record TreeBlend(
   }
 
   private List<MemberPredictions> ofOneFold(
-      List<HeldOutAnswer> held, long first, Batch batch, IntUnaryOperator lastStage) {
+      List<HeldOutPrediction> held, long first, Batch batch, IntUnaryOperator lastStage) {
     int fold = held.get(0).fold();
     int size = job.layout().itemShape().size();
     int[] starts =
         held.stream().mapToInt(answer -> (int) (answer.index() - first) * size).toArray();
-    Trees boosted = trees(fold, TreeKind.BOOSTED);
-    Trees forest = trees(fold, TreeKind.FOREST);
+    TreeEnsemble boosted = trees(fold, TreeKind.BOOSTED);
+    TreeEnsemble forest = trees(fold, TreeKind.FOREST);
     int[] counts = Arrays.copyOf(MemberPredictions.counts(boosted), lastStage.applyAsInt(fold) + 1);
     List<float[][]> ofBoosted = boosted.answers(batch.features(), starts, counts);
     List<float[][]> ofForest = forest.answers(batch.features(), starts, new int[] {forest.count()});
@@ -204,13 +204,13 @@ public record TreeBlend(
     }
   }
 
-  private Map<Long, HeldOutAnswer> heldOut(Split split) {
+  private Map<Long, HeldOutPrediction> heldOut(Split split) {
     return networks.heldOut().stream()
         .filter(held -> held.split() == split)
-        .collect(Collectors.toMap(HeldOutAnswer::index, held -> held));
+        .collect(Collectors.toMap(HeldOutPrediction::index, held -> held));
   }
 
-  private Trees trees(int fold, TreeKind kind) {
+  private TreeEnsemble trees(int fold, TreeKind kind) {
     return Objects.requireNonNull(grown.get(new TreeTrainer.Job(fold, kind)));
   }
 

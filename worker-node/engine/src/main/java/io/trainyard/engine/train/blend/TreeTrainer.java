@@ -7,9 +7,9 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.folds.Fold;
-import io.trainyard.engine.trees.TreeGrower;
+import io.trainyard.engine.trees.TreeEnsembleTrainer;
 import io.trainyard.engine.trees.TreeKind;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class TreeTrainer {
 
   private final TrainingJob training;
   private final List<SplitData> items;
-  private final TreeGrower grower;
+  private final TreeEnsembleTrainer grower;
 
   /** Asks for trees of one kind beside one network. */
   public record Job(int fold, TreeKind kind) {
@@ -44,7 +44,7 @@ public final class TreeTrainer {
             ? List.of(training.training())
             : Fold.allOf(training).stream().map(Fold::training).toList();
     this.grower =
-        new TreeGrower(
+        new TreeEnsembleTrainer(
             layout.itemShape().size(),
             layout.target(),
             folds,
@@ -71,18 +71,18 @@ public final class TreeTrainer {
    *
    * @param stopped asked on the calling thread, about once for each tree
    */
-  public Optional<List<Trees>> train(List<Job> jobs, BooleanSupplier stopped) throws IOException {
+  public Optional<List<TreeEnsemble>> train(List<Job> jobs, BooleanSupplier stopped) throws IOException {
     return ComputeThreads.shared()
         .map(jobs.size(), jobsAtOnce(), stopped, (i, relayed) -> train(jobs.get(i), relayed));
   }
 
-  private Optional<Trees> train(Job job, BooleanSupplier stopped) throws IOException {
+  private Optional<TreeEnsemble> train(Job job, BooleanSupplier stopped) throws IOException {
     long seed = SeedMixer.mix(training.hyperparameters().seed(), job.fold());
     return grower.grow(job.kind(), items.get(job.fold()), seed, stopped);
   }
 
   /** Reads the result of another worker. */
-  public Trees read(byte[] bytes) {
-    return Trees.read(bytes, grower.inputs(), grower.target().outputs());
+  public TreeEnsemble read(byte[] bytes) {
+    return TreeEnsemble.read(bytes, grower.inputs(), grower.target().outputs());
   }
 }

@@ -11,7 +11,7 @@ import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.ArrayList;
@@ -99,14 +99,14 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   }
 
   /** Pairs the sample with its answers, which follow each other in the array. */
-  List<HeldOutAnswer> heldOut(float[] answers, int outputs, Predicate<Item> wanted) {
+  List<HeldOutPrediction> heldOut(float[] answers, int outputs, Predicate<Item> wanted) {
     return IntStream.range(0, sample.size())
         .filter(i -> wanted.test(sample.get(i)))
         .mapToObj(
             i -> {
               Item item = sample.get(i);
               float[] answer = Arrays.copyOfRange(answers, i * outputs, (i + 1) * outputs);
-              return new HeldOutAnswer(item.split(), item.index(), item.label(), answer, number);
+              return new HeldOutPrediction(item.split(), item.index(), item.label(), answer, number);
             })
         .toList();
   }

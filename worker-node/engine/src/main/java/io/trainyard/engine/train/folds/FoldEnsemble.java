@@ -3,7 +3,7 @@ package io.trainyard.engine.train.folds;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.BestEpoch;
 import io.trainyard.engine.train.PhaseTimer;
@@ -48,14 +48,14 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
     List<Network> networks = states.stream().map(fold -> network(fold, training)).toList();
     Function<List<Network>, SplitEvaluator> evaluators =
         some -> new SplitEvaluator(some, listener, stop, timer);
-    List<HeldOutAnswer> ofTest = new ArrayList<>();
-    List<HeldOutAnswer> pooled = new ArrayList<>();
+    List<HeldOutPrediction> ofTest = new ArrayList<>();
+    List<HeldOutPrediction> pooled = new ArrayList<>();
     Optional<EvaluationResult> test = Optional.empty();
     try {
       for (Fold fold : folds) {
         pooled.addAll(heldOut(fold, evaluators.apply(List.of(networks.get(fold.number())))));
       }
-      pooled.sort(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index));
+      pooled.sort(Comparator.comparing(HeldOutPrediction::split).thenComparing(HeldOutPrediction::index));
       test =
           job.trainsOnTestSplit()
               ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())
@@ -74,7 +74,7 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
   }
 
   /** A continued training can be steered to end before its first epoch has given answers. */
-  private List<HeldOutAnswer> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
+  private List<HeldOutPrediction> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
     Target target = job.layout().target();
     float[] kept = states.get(fold.number()).predictions().toArray();
     if (kept.length == 0) {
@@ -97,8 +97,8 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
       List<Network> networks,
       RunningTraining training,
       EvaluationResult test,
-      List<HeldOutAnswer> ofTest,
-      List<HeldOutAnswer> pooled,
+      List<HeldOutPrediction> ofTest,
+      List<HeldOutPrediction> pooled,
       PhaseTimer timer) {
     EvaluationResult heldOut = job.layout().target().evaluate(pooled);
     TrainingProgress end = training.progress();

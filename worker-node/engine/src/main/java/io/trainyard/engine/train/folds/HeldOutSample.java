@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.folds;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.SplitEvaluator;
 import java.util.Arrays;
 import java.util.List;
@@ -33,12 +33,12 @@ public record HeldOutSample(double fraction, int outputs) {
   }
 
   /** Adds the answers for the sampled items of a split to a list. */
-  public SplitEvaluator.OutputSink collectInto(List<HeldOutAnswer> kept, Split split) {
+  public SplitEvaluator.OutputSink collectInto(List<HeldOutPrediction> kept, Split split) {
     return (first, batch, answers) -> {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {
           float[] answer = Arrays.copyOfRange(answers, item * outputs, (item + 1) * outputs);
-          kept.add(new HeldOutAnswer(split, first + item, batch.labelOf(item), answer));
+          kept.add(new HeldOutPrediction(split, first + item, batch.labelOf(item), answer));
         }
       }
     };

@@ -2,7 +2,7 @@ package io.trainyard.engine.train.folds;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.BestEpoch;
 import io.trainyard.engine.train.TrainingSnapshot;
@@ -62,7 +62,7 @@ final class OutOfFoldPredictions {
   }
 
   private BestEpoch choose(int half, int epoch) {
-    List<HeldOutAnswer> own = fold.heldOut(latest, target.outputs(), item -> item.half() == half);
+    List<HeldOutPrediction> own = fold.heldOut(latest, target.outputs(), item -> item.half() == half);
     Optional<BestEpoch> before =
         halves.isEmpty() ? Optional.empty() : Optional.of(halves.get(half));
     BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own), target);

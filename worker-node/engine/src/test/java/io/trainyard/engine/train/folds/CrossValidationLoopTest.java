@@ -22,7 +22,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
@@ -93,7 +93,7 @@ class CrossValidationLoopTest implements TrainingListener {
         .extracting(answer -> answer.split() + " " + answer.index())
         .hasSize(ITEMS + 400)
         .doesNotHaveDuplicates();
-    for (HeldOutAnswer answer : finished.heldOut()) {
+    for (HeldOutPrediction answer : finished.heldOut()) {
       Batch item = item(job.split(answer.split()), answer.index(), finished.network());
       List<Network> answering =
           answer.split() == Split.TEST
@@ -287,7 +287,7 @@ class CrossValidationLoopTest implements TrainingListener {
             TrainingJob.of(large.layout(), large.hyperparameters(), large.training(), none, none));
 
     assertThat(finished.heldOut())
-        .extracting(HeldOutAnswer::fold)
+        .extracting(HeldOutPrediction::fold)
         .containsExactlyInAnyOrder(0, 1, 2);
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.SmallJobs;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
@@ -47,15 +47,15 @@ class HeldOutTest {
   }
 
   private static double accuracy(TrainingOutcome.Finished finished, Split split) {
-    List<HeldOutAnswer> answers =
+    List<HeldOutPrediction> answers =
         finished.heldOut().stream().filter(answer -> answer.split() == split).toList();
     assertThat(answers)
-        .extracting(HeldOutAnswer::index)
+        .extracting(HeldOutPrediction::index)
         .isEqualTo(LongStream.range(0, 200).boxed().toList());
     return answers.stream().filter(HeldOutTest::isRight).count() / 200.0;
   }
 
-  private static boolean isRight(HeldOutAnswer item) {
+  private static boolean isRight(HeldOutPrediction item) {
     return IntStream.range(0, 3)
         .allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()[0]]);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.BestEpoch;
 import io.trainyard.engine.train.SmallJobs;
 import io.trainyard.engine.train.TrainingJob;
@@ -38,7 +38,7 @@ class OutOfFoldPredictionsTest {
         answers.stateOf(
             TrainingSnapshot.of(FoldState.NOTHING, FoldState.NOTHING, TrainingProgress.NONE), null);
     assertThat(state.progress().halves()).extracting(BestEpoch::epoch).containsExactly(1, 2);
-    List<HeldOutAnswer> kept = fold.heldOut(state.predictions().toArray(), 3, item -> true);
+    List<HeldOutPrediction> kept = fold.heldOut(state.predictions().toArray(), 3, item -> true);
     assertThat(job.layout().target().evaluate(kept).score().value()).isZero();
   }
 }

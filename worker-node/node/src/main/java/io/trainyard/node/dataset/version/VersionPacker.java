@@ -18,9 +18,9 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
-import io.trainyard.engine.tags.Tags;
-import io.trainyard.engine.targets.Classes;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.tags.MultiLabelTarget;
+import io.trainyard.engine.targets.ClassificationTarget;
+import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher;
@@ -201,9 +201,9 @@ record VersionPacker(
     IntFunction<double[]> labels = at -> texts.values(plan.parent().label(at), indices);
     Target target =
         switch (texts.kind()) {
-          case CLASSES -> new Classes(first.classes(), 0);
-          case TAGS -> new Tags(first.classes());
-          case NUMBER -> new Numbers(Objects.requireNonNull(NumberLabel.of(first.preparation())));
+          case CLASSES -> new ClassificationTarget(first.classes(), 0);
+          case TAGS -> new MultiLabelTarget(first.classes());
+          case NUMBER -> new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));
         };
     int[] strata = target.strata(plan.parent().count(), labels);
     if (texts.kind() == LabelKind.TAGS

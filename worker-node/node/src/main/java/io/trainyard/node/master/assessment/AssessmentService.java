@@ -12,7 +12,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
-import io.trainyard.engine.assessment.AtThreshold;
+import io.trainyard.engine.assessment.ThresholdedAssessment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.cache.StoredFiles;
@@ -92,14 +92,14 @@ public final class AssessmentService implements Assessments {
     return at(run, threshold).assessment().estimate();
   }
 
-  private AtThreshold at(Run run, double threshold) throws IOException {
-    return new AtThreshold(stored(run).assessment(), improvements.answersOf(run), threshold);
+  private ThresholdedAssessment at(Run run, double threshold) throws IOException {
+    return new ThresholdedAssessment(stored(run).assessment(), improvements.answersOf(run), threshold);
   }
 
   /** Answers that were stored without their probabilities stay those without a threshold. */
   private HeldOutPredictions predictions(Run run, ItemIndex index) throws IOException {
     Double threshold = run.annotations().threshold();
-    AtThreshold now = at(run, Objects.requireNonNullElse(threshold, Threshold.EVEN));
+    ThresholdedAssessment now = at(run, Objects.requireNonNullElse(threshold, Threshold.EVEN));
     return threshold == null || now.answers().isEmpty()
         ? new HeldOutPredictions(now.stored(), now.heldOut(), index)
         : new HeldOutPredictions(now.assessment(), now.answers(), index);

@@ -5,7 +5,7 @@ import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ConfusionCell;
-import io.trainyard.engine.assessment.ModelAnswers;
+import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.node.dataset.ItemIndex;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class HeldOutPredictions {
   private HeldOutPredictions() {}
 
   /** Imported and older models have no stored answers, but some in their confusion matrix. */
-  HeldOutPredictions(Assessment assessment, Optional<ModelAnswers> heldOut, ItemIndex items) {
+  HeldOutPredictions(Assessment assessment, Optional<StoredPredictions> heldOut, ItemIndex items) {
     assessment.doubtfulLabels().items().forEach(item -> add(item, /* doubtful= */ true, items));
     assessment.mistakes().items().forEach(item -> add(item, /* doubtful= */ false, items));
     heldOut.ifPresent(

@@ -5,9 +5,9 @@ import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.assessment.ImprovementWords;
-import io.trainyard.engine.assessment.ModelAnswers;
-import io.trainyard.engine.assessment.PairedAnswers;
+import io.trainyard.engine.assessment.Improvements;
+import io.trainyard.engine.assessment.StoredPredictions;
+import io.trainyard.engine.assessment.PairedComparison;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
@@ -50,11 +50,11 @@ public record ImprovementFinder(
             ? earlierRun(registry, run, earlier).orElse(null)
             : models.runWithModel(since);
     if (other == null) {
-      return ImprovementWords.unknown("", 0, Improvement.NO_EARLIER_MODEL);
+      return Improvements.unknown("", 0, Improvement.NO_EARLIER_MODEL);
     }
     int steps = earlier.indexOf(datasetOf(other)) + 1;
     if (chain.isEmpty() || (steps == 0 && !datasetOf(other).equals(datasetOf(run)))) {
-      return ImprovementWords.unknown(other.id(), 0, Improvement.OTHER_DATASET);
+      return Improvements.unknown(other.id(), 0, Improvement.OTHER_DATASET);
     }
     return compare(registry, other, run, chain.subList(0, steps + 1));
   }
@@ -85,27 +85,27 @@ public record ImprovementFinder(
   /** The chain goes from the version of the later run to that of the earlier one. */
   private Improvement compare(
       RunRegistry registry, Run earlier, Run later, List<VersionChain> chain) throws IOException {
-    Optional<ModelAnswers> before = answersOf(earlier);
-    Optional<ModelAnswers> after = answersOf(later);
+    Optional<StoredPredictions> before = answersOf(earlier);
+    Optional<StoredPredictions> after = answersOf(later);
     if (before.isEmpty() || after.isEmpty()) {
-      return ImprovementWords.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
+      return Improvements.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
     }
     VersionChain now = chain.get(0);
     int firstAdded = chain.get(chain.size() - 1).items().nextId();
     int firstTested = now.items().position(Split.TEST, 0);
-    PairedAnswers.History history =
-        new PairedAnswers.History(
+    PairedComparison.History history =
+        new PairedComparison.History(
             otherAnswers(registry, earlier, chain),
             position -> now.items().idAt(position) >= firstAdded,
             position -> position >= firstTested && now.manifest().testDrawn() == null);
-    return new PairedAnswers(translated(before.get(), chain), after.get(), history)
+    return new PairedComparison(translated(before.get(), chain), after.get(), history)
         .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes(chain)));
   }
 
   /** Any model that was there before a change may have suggested it. */
-  private List<ModelAnswers> otherAnswers(
+  private List<StoredPredictions> otherAnswers(
       RunRegistry registry, Run compared, List<VersionChain> chain) throws IOException {
-    List<ModelAnswers> others = new ArrayList<>();
+    List<StoredPredictions> others = new ArrayList<>();
     for (int steps = 1; steps < chain.size(); steps++) {
       String version = step(chain.get(steps - 1)).info().parent();
       List<VersionChain> since = chain.subList(0, steps + 1);
@@ -124,7 +124,7 @@ public record ImprovementFinder(
   }
 
   /** From the last version of the chain to its first. */
-  private static ModelAnswers translated(ModelAnswers answers, List<VersionChain> chain) {
+  private static StoredPredictions translated(StoredPredictions answers, List<VersionChain> chain) {
     VersionChain old = chain.get(chain.size() - 1);
     return answers.translated(position -> old.positionIn(chain.get(0), position), classes(chain));
   }
@@ -168,11 +168,11 @@ public record ImprovementFinder(
     return caveats;
   }
 
-  Optional<ModelAnswers> answersOf(Run run) throws IOException {
+  Optional<StoredPredictions> answersOf(Run run) throws IOException {
     Optional<String> id = run.answersId();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     return id.isPresent() && answers.copyTo(id.get(), bytes)
-        ? Optional.of(ModelAnswers.read(bytes.toByteArray()))
+        ? Optional.of(StoredPredictions.read(bytes.toByteArray()))
         : Optional.empty();
   }
 

@@ -7,9 +7,9 @@ import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.PreparedItem;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.tags.Tags;
+import io.trainyard.engine.tags.MultiLabelTarget;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,7 +21,7 @@ final class Answers {
   static ItemPrediction of(
       OpenModel open, String name, PreparedItem item, StoredNetworks.Answer given, int top) {
     float[] answer = given.numbers();
-    NoveltyDetector.Judgement judgement = given.judgement();
+    NoveltyDetector.Novelty judgement = given.judgement();
     ModelProvenance model = open.provenance();
     if (!IntStream.range(0, answer.length).allMatch(i -> Float.isFinite(answer[i]))) {
       return new ItemPrediction(
@@ -30,7 +30,7 @@ final class Answers {
     LabelType label = model.label();
     PredictedTags tags =
         label instanceof TagSet
-            ? Tags.prediction(answer, model.labels(), model.calibration())
+            ? MultiLabelTarget.prediction(answer, model.labels(), model.calibration())
             : null;
     return new ItemPrediction(
         name,

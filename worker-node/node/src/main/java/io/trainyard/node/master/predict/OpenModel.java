@@ -6,7 +6,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.engine.encoder.AdaptedEmbedding;
 import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;

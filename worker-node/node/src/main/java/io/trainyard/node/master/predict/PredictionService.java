@@ -22,8 +22,8 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.kind.ModelInUse;
-import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.kind.InferenceModel;
+import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.run.RunRegistry;
@@ -169,15 +169,15 @@ public final class PredictionService implements Predictor {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
     ItemPreparer preparer = preparerOf(open.provenance());
-    Optional<WholeTables> whole = open.provenance().kind().wholeTables();
+    Optional<WholeTablePredictor> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
-      ModelInUse inUse = networks.inUse(open);
+      InferenceModel inUse = networks.inUse(open);
       WholeTableAnswers answers = new WholeTableAnswers(open.provenance().label(), receiver, rows);
       List<String> notes = answers.answer(whole.get(), inUse, items, preparer);
       return open.toList(List.of(), notes, millisecondsSince(start)).withTotals(answers.totals());
     }
     if (receiver.onlyTotals()) {
-      throw WholeTables.withoutTotals();
+      throw WholeTablePredictor.withoutTotals();
     }
     PredictionBatch batch = new PredictionBatch(networks, open, top, rows.strict(), receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));

@@ -4,8 +4,8 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.familiarity.NoveltyDetector;
-import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.PredictingModel;
@@ -63,7 +63,7 @@ final class StoredNetworks {
 
   /** What a model says about an item; {@code judgement} is null if it has no such test. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Answer(float[] numbers, NoveltyDetector.@Nullable Judgement judgement) {}
+  record Answer(float[] numbers, NoveltyDetector.@Nullable Novelty judgement) {}
 
   List<Answer> predict(OpenModel model, List<ItemContent> items) {
     List<float[]> inputs = networkInputs(model, items);
@@ -88,8 +88,8 @@ final class StoredNetworks {
   }
 
   /** The model with its network, and with the pretrained forecaster if it has one. */
-  ModelInUse inUse(OpenModel model) {
-    return new ModelInUse(
+  InferenceModel inUse(OpenModel model) {
+    return new InferenceModel(
         model.provenance().hyperparameters(), inputs -> classify(model, inputs), encoder::forecast);
   }
 

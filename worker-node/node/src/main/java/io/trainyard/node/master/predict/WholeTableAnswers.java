@@ -11,8 +11,8 @@ import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.cell.DateOrder;
-import io.trainyard.engine.kind.ModelInUse;
-import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.kind.InferenceModel;
+import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.ItemReader;
 import io.trainyard.node.service.Predictor.Items;
@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Hands on the answers of a model that needs a whole table. For one request. */
-final class WholeTableAnswers implements WholeTables.Answers {
+final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
   /** Only the ending tells a table of one row from a JSON document. */
   private static final String ROWS = "rows.jsonl";
 
@@ -44,7 +44,7 @@ final class WholeTableAnswers implements WholeTables.Answers {
   }
 
   /** Returns the notes about the table. */
-  List<String> answer(WholeTables kind, ModelInUse model, Items items, ItemPreparer preparer)
+  List<String> answer(WholeTablePredictor kind, InferenceModel model, Items items, ItemPreparer preparer)
       throws IOException {
     if (items instanceof Items.Table table) {
       kind.answer(model, table.file().asDatasetFile(), table.scratch(), this);

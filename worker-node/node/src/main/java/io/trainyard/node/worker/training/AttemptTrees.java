@@ -4,7 +4,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.blend.TreeBlend;
 import io.trainyard.engine.train.blend.TreeTrainer;
-import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.TreeEnsemble;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
 import io.trainyard.node.helper.TreeJobs;
@@ -30,7 +30,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
   private final RunReporter reporter;
   private final TrainingControl control;
   private final Set<String> workers = new TreeSet<>();
-  private Map<TreeTrainer.Job, Trees> grown = Map.of();
+  private Map<TreeTrainer.Job, TreeEnsemble> grown = Map.of();
   private double seconds;
   private boolean stopped;
   private long offered = System.nanoTime() - BETWEEN_OFFERS;

@@ -1,7 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
@@ -19,7 +19,7 @@ record EngineTrainingListener(
     TrainingControl control,
     TrainingSessionListener listener,
     CheckpointSaver checkpointSaver,
-    ValidationCurve curve,
+    ValidationLossCurve curve,
     AttemptTrees trees,
     Runnable beforeTest)
     implements TrainingListener {

@@ -8,9 +8,9 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.engine.assessment.AllLabels;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.DataChanges;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
@@ -48,7 +48,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private final RunReporter reporter;
   private final WorkLedger ledger;
   private final TrainingControl control;
-  private final ValidationCurve curve = new ValidationCurve();
+  private final ValidationLossCurve curve = new ValidationLossCurve();
   private final TrainingThreads threads = new TrainingThreads();
 
   EngineTrainingSession(
@@ -198,9 +198,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     }
   }
 
-  private AllLabels labels(Prepared prepared, TrainingJob plain) {
+  private DatasetLabels labels(Prepared prepared, TrainingJob plain) {
     boolean number = NumberLabel.of(prepared.manifest().preparation()) != null;
-    return new AllLabels(
+    return new DatasetLabels(
         plain,
         number
             ? control.retryUntilStop(
@@ -255,7 +255,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome train(
-      Prepared prepared, TrainingJob job, AllLabels labels, long loadStart, ModelMaker maker)
+      Prepared prepared, TrainingJob job, DatasetLabels labels, long loadStart, ModelMaker maker)
       throws IOException {
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS;
     DataChanges changes =
@@ -324,7 +324,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome finish(
-      ModelSaver.Candidate candidate, DataChanges changes, AllLabels labels, double loadSeconds)
+      ModelSaver.Candidate candidate, DataChanges changes, DatasetLabels labels, double loadSeconds)
       throws IOException {
     ModelAssessor assessor =
         new ModelAssessor(curve, resources.weights(), changes, candidate.known(), labels);

@@ -12,7 +12,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.FineTuningFindings;
-import io.trainyard.engine.assessment.TrainingAnswers;
+import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
@@ -146,7 +146,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   /** Returns the better of the two models. */
   @Override
-  public ModelSaver.Candidate make(Finished tuned, TrainingAnswers ofHelpers) throws IOException {
+  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions ofHelpers) throws IOException {
     Finished other = Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
     choice.start();
     Finding verdict =
@@ -175,7 +175,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
         model,
         job,
         finished,
-        TrainingAnswers.NONE,
+        TrainingPredictions.NONE,
         choice.seconds(),
         assessment -> {
           Assessment noted =

@@ -4,20 +4,20 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
-import io.trainyard.engine.assessment.AllLabels;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
-import io.trainyard.engine.assessment.ModelAnswers;
-import io.trainyard.engine.assessment.TrainingAnswers;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.StoredPredictions;
+import io.trainyard.engine.assessment.TrainingPredictions;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
-import io.trainyard.engine.kind.ModelInUse;
-import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.kind.InferenceModel;
+import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
-import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import java.io.IOException;
@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
 
 /** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
 record ModelAssessor(
-    ValidationCurve curve,
+    ValidationLossCurve curve,
     WeightsSource weights,
     DataChanges changes,
-    TrainingAnswers known,
-    AllLabels labels) {
+    TrainingPredictions known,
+    DatasetLabels labels) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
@@ -41,7 +41,7 @@ record ModelAssessor(
   record Assessed(
       TrainedModel model,
       Optional<Assessment> assessment,
-      Optional<ModelAnswers> answers,
+      Optional<StoredPredictions> answers,
       Score testScore,
       @Nullable NumberErrors testErrors) {}
 
@@ -51,13 +51,13 @@ record ModelAssessor(
       TrainingOutcome.Finished finished,
       TrainingControl control)
       throws IOException {
-    Optional<WholeTables> own = model.provenance().kind().wholeTables();
+    Optional<WholeTablePredictor> own = model.provenance().kind().wholeTables();
     if (own.isPresent()) {
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
-        ModelInUse inUse =
-            new ModelInUse(
+        InferenceModel inUse =
+            new InferenceModel(
                 model.provenance().hyperparameters(), model::predict, pretrained::forecast);
-        WholeTables.Judged judged = own.get().judge(inUse, () -> step(control));
+        WholeTablePredictor.Assessed judged = own.get().judge(inUse, () -> step(control));
         return new Assessed(
             model.with(model.provenance().withPreparation(judged.preparation())),
             Optional.of(judged.assessment()),
@@ -82,7 +82,7 @@ record ModelAssessor(
 
   /** The model as it is if that fails; its predictions then have no mark. */
   static TrainedModel safeguard(
-      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, TrainingControl control) {
     try {
       return ModelCalibrator.addTo(model, job, heldOut, () -> step(control));
     } catch (TrainingStoppedException e) {
@@ -95,7 +95,7 @@ record ModelAssessor(
 
   /** Empty if that fails: the hours of a training are worth more than their assessment. */
   private Optional<Assessor.Result> ofHeldOut(
-      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, TrainingControl control) {
     try {
       return Assessor.assess(
           new FinishedTraining(model, job, heldOut, known, labels, () -> step(control)),

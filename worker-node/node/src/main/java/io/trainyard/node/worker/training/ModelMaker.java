@@ -1,6 +1,6 @@
 package io.trainyard.node.worker.training;
 
-import io.trainyard.engine.assessment.TrainingAnswers;
+import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingJob;
@@ -18,7 +18,7 @@ interface ModelMaker {
   default void beforeTest(HelperAnswers ofHelpers) {}
 
   /** The caller releases the model. */
-  ModelSaver.Candidate make(Finished finished, TrainingAnswers ofHelpers) throws IOException;
+  ModelSaver.Candidate make(Finished finished, TrainingPredictions ofHelpers) throws IOException;
 
   /** The model is what the job has trained. */
   record Plain(ModelProvenance submitted, TrainingJob job) implements ModelMaker {
@@ -28,7 +28,7 @@ interface ModelMaker {
     }
 
     @Override
-    public ModelSaver.Candidate make(Finished finished, TrainingAnswers ofHelpers) {
+    public ModelSaver.Candidate make(Finished finished, TrainingPredictions ofHelpers) {
       return new ModelSaver.Candidate(
           new TrainedModel(finished.networks(), ModelSaver.provenance(submitted, finished))
               .withTrees(finished.trees()),

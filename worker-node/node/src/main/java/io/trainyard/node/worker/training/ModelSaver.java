@@ -5,7 +5,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
-import io.trainyard.engine.assessment.TrainingAnswers;
+import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -44,7 +44,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
       TrainedModel model,
       TrainingJob job,
       TrainingOutcome.Finished finished,
-      TrainingAnswers known,
+      TrainingPredictions known,
       double choiceSeconds,
       UnaryOperator<Assessment> completion) {}
 

@@ -18,8 +18,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.engine.assessment.ModelAnswers;
-import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import io.trainyard.engine.assessment.StoredPredictions;
+import io.trainyard.engine.assessment.StoredPredictions.Entry;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.run.RunScenario;
@@ -134,7 +134,7 @@ class ImprovementFinderTest {
   }
 
   private void train(
-      String id, String dataset, @Nullable String parent, @Nullable ModelAnswers answers)
+      String id, String dataset, @Nullable String parent, @Nullable StoredPredictions answers)
       throws IOException {
     if (answers != null) {
       blobs.put(id, answers.bytes());
@@ -157,13 +157,13 @@ class ImprovementFinderTest {
                 id, 1, owner, RunScenario.result().withAnswers(answers == null ? null : id)));
   }
 
-  private static ModelAnswers answers(IntUnaryOperator label, IntUnaryOperator answer) {
-    return new ModelAnswers(
+  private static StoredPredictions answers(IntUnaryOperator label, IntUnaryOperator answer) {
+    return new StoredPredictions(
         ScoreMetric.ACCURACY,
         IntStream.range(0, ITEMS)
             .mapToObj(
                 at ->
-                    new Answer(
+                    new Entry(
                         at,
                         at,
                         List.of((double) label.applyAsInt(at)),

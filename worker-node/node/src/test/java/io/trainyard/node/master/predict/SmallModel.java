@@ -10,7 +10,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
-import io.trainyard.engine.familiarity.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;

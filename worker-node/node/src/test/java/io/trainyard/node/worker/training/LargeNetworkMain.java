@@ -9,10 +9,10 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.engine.assessment.AllLabels;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.DataChanges;
-import io.trainyard.engine.assessment.TrainingAnswers;
-import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.assessment.TrainingPredictions;
+import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelFile;
@@ -121,15 +121,15 @@ public final class LargeNetworkMain implements TrainingListener {
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
             new ModelAssessor(
-                new ValidationCurve(),
+                new ValidationLossCurve(),
                 file -> folder,
                 DataChanges.NONE,
-                TrainingAnswers.NONE,
-                new AllLabels(job, 0)))
+                TrainingPredictions.NONE,
+                new DatasetLabels(job, 0)))
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null, null),
             new ModelMaker.Plain(submitted, job)
-                .make((TrainingOutcome.Finished) outcome, TrainingAnswers.NONE),
+                .make((TrainingOutcome.Finished) outcome, TrainingPredictions.NONE),
             0,
             new TrainingControl(() -> true));
     System.out.println("saved the model of epoch " + outcome.iteration());

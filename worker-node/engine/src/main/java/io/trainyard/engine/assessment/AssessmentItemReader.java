@@ -1,0 +1,98 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.ItemPosition;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Reads the items of a training as its networks receive them. */
+record AssessmentItemReader(FinishedTraining training) {
+
+  /** Bounds the memory for items that are kept: 16 MB. */
+  private static final int MAX_KEPT_NUMBERS = 4_000_000;
+
+  /** An item with the values of its label. */
+  @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
+  record Item(ItemPosition position, double[] label, float[] numbers) {
+    int classIndex() {
+      return (int) label[0];
+    }
+  }
+
+  int itemSize() {
+    return training.job().layout().itemShape().size();
+  }
+
+  int mostKeptItems() {
+    return Math.max(1, MAX_KEPT_NUMBERS / itemSize());
+  }
+
+  /**
+   * Hands on the first items of a split in batches. Stored splits are interleaved, so these are a
+   * fair sample.
+   */
+  void first(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
+    Batch batch = newBatch(training.model().batchSize());
+    try (ItemStream stream = training.job().split(split).inOrder()) {
+      for (long next = 0; next < count && stream.next(batch); next += batch.items()) {
+        long start = next;
+        int wanted = (int) Math.min(batch.items(), count - start);
+        receiver.accept(
+            IntStream.range(0, wanted)
+                .mapToObj(i -> item(batch, i, new ItemPosition(split, start + i)))
+                .toList());
+        training.step().run();
+      }
+    }
+  }
+
+  /** Reads each split at most once. */
+  Map<ItemPosition, Item> at(List<ItemPosition> positions) throws IOException {
+    Map<ItemPosition, Item> items = new HashMap<>();
+    List<ItemPosition> sorted = positions.stream().distinct().sorted(ItemPosition.IN_ORDER).toList();
+    for (Split split : Split.values()) {
+      List<ItemPosition> ofSplit =
+          sorted.stream().filter(position -> position.split() == split).toList();
+      if (!ofSplit.isEmpty()) {
+        read(split, ofSplit, items);
+      }
+    }
+    return items;
+  }
+
+  private void read(Split split, List<ItemPosition> ascending, Map<ItemPosition, Item> into)
+      throws IOException {
+    Batch batch = newBatch(1);
+    try (ItemStream stream = training.job().split(split).inOrder()) {
+      long next = 0;
+      for (ItemPosition position : ascending) {
+        stream.skip(position.index() - next);
+        if (!stream.next(batch)) {
+          throw new IOException("the dataset has no item at " + position);
+        }
+        into.put(position, item(batch, 0, position));
+        next = position.index() + 1;
+        training.step().run();
+      }
+    }
+  }
+
+  private Batch newBatch(int capacity) {
+    return new Batch(capacity, IntStream.range(0, itemSize()).toArray());
+  }
+
+  private Item item(Batch batch, int at, ItemPosition position) {
+    int size = batch.features().length / batch.capacity();
+    return new Item(
+        position,
+        batch.labelOf(at),
+        Arrays.copyOfRange(batch.features(), at * size, (at + 1) * size));
+  }
+}

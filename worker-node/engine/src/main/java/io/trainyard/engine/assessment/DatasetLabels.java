@@ -1,0 +1,33 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.function.DoubleConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * The labels of a whole dataset, of which the held-out answers may cover only a part.
+ *
+ * @param job has all items of each split
+ * @param leftOut how many rows of its table had no number as their label
+ */
+public record DatasetLabels(TrainingJob job, long leftOut) {
+  private static final int BATCH = 32;
+
+  /** Reads each split once. The step follows each batch, and may throw to stop. */
+  void forEachNumber(DoubleConsumer receiver, Runnable step) throws IOException {
+    Batch batch = new Batch(BATCH, IntStream.range(0, job.layout().itemShape().size()).toArray());
+    for (Split split : Split.values()) {
+      try (ItemStream stream = job.split(split).inOrder()) {
+        while (stream.next(batch)) {
+          IntStream.range(0, batch.items())
+              .forEach(item -> receiver.accept(batch.labelOf(item)[0]));
+          step.run();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.internal.text.ImprovementSentences;
+import io.trainyard.contract.score.Improvement;
+import java.util.List;
+
+/** Gives an improvement its English sentence. */
+public final class Improvements {
+  private Improvements() {}
+
+  /** The answer if two models cannot be compared, for the reason with this code. */
+  public static Improvement unknown(String sinceRunId, long sharedItems, String caveat) {
+    return addTo(
+        new Improvement(
+            Improvement.UNKNOWN,
+            sinceRunId,
+            sharedItems,
+            /* before= */ null,
+            /* after= */ null,
+            /* low= */ null,
+            /* high= */ null,
+            /* fixed= */ 0,
+            /* broken= */ 0,
+            List.of(caveat),
+            ""));
+  }
+
+  static Improvement addTo(Improvement it) {
+    return new Improvement(
+        it.outcome(),
+        it.sinceRunId(),
+        it.sharedItems(),
+        it.before(),
+        it.after(),
+        it.low(),
+        it.high(),
+        it.fixed(),
+        it.broken(),
+        it.caveats(),
+        ImprovementSentences.PLAIN.of(it));
+  }
+}

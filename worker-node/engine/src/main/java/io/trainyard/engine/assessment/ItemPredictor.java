@@ -1,0 +1,84 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/** Lets the networks of a training answer items, each with its trees. Not thread-safe. */
+final class ItemPredictor {
+
+  private final FinishedTraining training;
+  private final Batch batch;
+  private final Runnable step;
+  private final BiFunction<List<Network>, Batch, float[]> answers;
+
+  ItemPredictor(FinishedTraining training) {
+    this(training, training.step());
+  }
+
+  /**
+   * @param step called after each batch
+   */
+  ItemPredictor(FinishedTraining training, Runnable step) {
+    this(training, step, training.model()::meanOutputsWithTrees);
+  }
+
+  /** Leaves the trees out, which know their training items much better than a network does. */
+  static ItemPredictor withoutTrees(FinishedTraining training) {
+    return new ItemPredictor(training, training.step(), TrainedModel::meanOutputs);
+  }
+
+  private ItemPredictor(
+      FinishedTraining training, Runnable step, BiFunction<List<Network>, Batch, float[]> answers) {
+    this.answers = answers;
+    this.step = step;
+    this.training = training;
+    this.batch = training.model().network().newBatch(training.model().batchSize());
+  }
+
+  /** The mean outputs of some networks for each item, not calibrated. */
+  List<float[]> outputs(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    int width = training.job().layout().target().outputs();
+    List<float[]> outputs = new ArrayList<>();
+    for (int first = 0; first < items.size(); first += batch.capacity()) {
+      batch.clear();
+      items
+          .subList(first, Math.min(items.size(), first + batch.capacity()))
+          .forEach(item -> batch.add(item.numbers()));
+      float[] flat = answers.apply(networks, batch);
+      for (int i = 0; i < batch.items(); i++) {
+        outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
+      }
+      step.run();
+    }
+    return outputs;
+  }
+
+  List<ScoredPrediction> judged(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    return judge(items, outputs(networks, items));
+  }
+
+  /** For consecutive training items. */
+  List<ScoredPrediction> judgedUnlessKnown(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    return judge(
+        items,
+        training
+            .known()
+            .of(items.get(0).position().index(), items.size())
+            .orElseGet(() -> outputs(networks, items)));
+  }
+
+  private List<ScoredPrediction> judge(List<AssessmentItemReader.Item> items, List<float[]> outputs) {
+    Scorer judge = training.judge();
+    return IntStream.range(0, items.size())
+        .mapToObj(i -> judge.judge(items.get(i).position(), items.get(i).label(), outputs.get(i)))
+        .toList();
+  }
+}

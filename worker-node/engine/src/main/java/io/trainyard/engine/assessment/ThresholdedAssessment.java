@@ -1,0 +1,180 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ConfusionCell;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Interval;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.RareClass;
+import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.ClassificationTarget;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.ScoredPrediction.ClassPrediction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Restates the assessment of a model of two classes for the threshold from which it answers the
+ * second. Without stored probabilities, the counts are those of the nearest point of its curve.
+ */
+public record ThresholdedAssessment(Assessment stored, Optional<StoredPredictions> heldOut, double threshold) {
+  /** The held-out answers as the model gives them now; empty without their probabilities. */
+  public Optional<StoredPredictions> answers() {
+    return heldOut
+        .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
+        .map(
+            all ->
+                new StoredPredictions(all.metric(), all.answers().stream().map(this::decide).toList()));
+  }
+
+  private StoredPredictions.Entry decide(StoredPredictions.Entry item) {
+    ClassPrediction before = Objects.requireNonNull(item.judged());
+    ClassPrediction now =
+        stays(before.predicted(), before.ofPredicted())
+            ? before
+            : new ClassPrediction(
+                before.position(),
+                before.actual(),
+                1 - before.predicted(),
+                1 - before.ofPredicted(),
+                before.ofActual());
+    return new StoredPredictions.Entry(
+        item.position(), item.group(), item.label(), now.answerValues(), now);
+  }
+
+  private boolean stays(int predicted, float probability) {
+    return predicted == 1 ? probability >= (float) threshold : 1 - probability < (float) threshold;
+  }
+
+  /** The stored one if it has no curve. */
+  public Assessment assessment() {
+    ThresholdCurve curve = stored.curve();
+    Estimate estimate = stored.estimate();
+    if (estimate == null
+        || curve == null
+        || curve.points().isEmpty()
+        || stored.classes().size() != 2) {
+      return stored;
+    }
+    Scorer judge = new ClassificationTarget(2).judge(names(), Calibration.NONE);
+    Optional<List<ScoredPrediction>> judged =
+        answers()
+            .map(
+                all ->
+                    all.answers().stream()
+                        .<ScoredPrediction>map(item -> Objects.requireNonNull(item.judged()))
+                        .toList());
+    List<ConfusionCell> cells = judged.map(judge::confusion).orElseGet(() -> cellsOf(curve));
+    List<ClassFigures> classes = List.of(figures(0, cells), figures(1, cells));
+    return new Assessment(
+        estimate(estimate, classes),
+        stored.findings().stream().filter(Finding::holdsWithThreshold).toList(),
+        classes,
+        curve,
+        stored.points(),
+        stored.importance(),
+        judged.map(all -> mistakes(judge, all)).orElseGet(() -> stillWrong(stored.mistakes())),
+        stillWrong(stored.doubtfulLabels()),
+        stored.columns(),
+        /* verdict= */ null,
+        cells,
+        /* members= */ List.of(),
+        stored.forecasts());
+  }
+
+  private List<ConfusionCell> cellsOf(ThresholdCurve curve) {
+    ThresholdCurve.Point point = curve.nearest(threshold);
+    int positive = names().get(1).equals(curve.positive()) ? 1 : 0;
+    List<ConfusionCell> cells = new ArrayList<>();
+    for (int actual = 0; actual < 2; actual++) {
+      int alarms =
+          (int)
+              (actual == positive
+                  ? point.found(stored.classes())
+                  : point.falseAlarms(stored.classes()));
+      cells.add(new ConfusionCell(actual, positive, alarms, List.of()));
+      cells.add(
+          new ConfusionCell(
+              actual,
+              1 - positive,
+              (int) stored.classes().get(actual).items() - alarms,
+              List.of()));
+    }
+    return cells.stream().filter(cell -> cell.count() > 0).toList();
+  }
+
+  private ClassFigures figures(int index, List<ConfusionCell> cells) {
+    List<ConfusionCell> given = cells.stream().filter(cell -> cell.predicted() == index).toList();
+    long correct =
+        given.stream().filter(cell -> cell.actual() == index).mapToLong(ConfusionCell::count).sum();
+    return ClassFigures.of(
+        new ClassAccuracy(
+            names().get(index),
+            stored.classes().get(index).items(),
+            correct,
+            given.stream().mapToLong(ConfusionCell::count).sum()));
+  }
+
+  /** Keeps the effective number of items, and the discount for changed data. */
+  private static Estimate estimate(Estimate before, List<ClassFigures> classes) {
+    Estimate measured = before.byNewestLabels();
+    long items = before.items();
+    double ofIndependent =
+        measured.value() - Interval.ofShare(measured.value(), (double) items).low();
+    double reach = measured.value() - measured.low();
+    double effective = reach > ofIndependent ? items * Math.pow(ofIndependent / reach, 2) : items;
+    double right =
+        classes.stream().mapToDouble(figures -> (double) figures.correct()).sum() / items;
+    double promised = Math.max(0, right - measured.value() + before.value());
+    Estimate plain = Estimate.ofAccuracy(right, measured.baseline(), items, effective);
+    Estimate now =
+        before.changed() == null
+            ? plain
+            : plain.limitedTo(Estimate.ofAccuracy(promised, before.baseline(), items, effective));
+    return before.rare() == null
+        ? now
+        : now.withRare(
+            RareClass.of(Collections.min(classes, Comparator.comparingLong(ClassFigures::items))));
+  }
+
+  private ItemPage mistakes(Scorer judge, List<ScoredPrediction> answers) {
+    Map<AssessedItem.Place, List<AssessedItem.Place>> similar = new HashMap<>();
+    stored.mistakes().items().forEach(item -> similar.put(item.place(), item.similar()));
+    return ItemPage.of(
+        judge
+            .worst(answers)
+            .limit(Assessor.MAX_MISTAKES)
+            .map(
+                answer ->
+                    judge.describe(
+                        answer, similar.getOrDefault(answer.position().place(), List.of())))
+            .toList());
+  }
+
+  private ItemPage stillWrong(ItemPage page) {
+    return ItemPage.of(
+        page.items().stream()
+            .filter(
+                item ->
+                    item.probability() == null
+                        || stays(
+                            names().indexOf(item.predicted()), item.probability().floatValue()))
+            .toList());
+  }
+
+  private List<String> names() {
+    return stored.classes().stream().map(ClassFigures::name).toList();
+  }
+}

@@ -1,0 +1,64 @@
+package io.trainyard.engine.export.label;
+
+import io.trainyard.contract.model.Threshold;
+import io.trainyard.engine.export.LabelExport;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outputs of a model that predicts a class: its name and the probabilities of all classes.
+ *
+ * @param threshold see {@link Threshold}; null if the most probable class wins
+ */
+public record ClassificationExport(List<String> labels, @Nullable Double threshold) implements LabelExport {
+  @Override
+  public void addOutputs(OnnxGraph graph, String answers) {
+    String chosen =
+        threshold == null ? mostProbable(graph, answers) : byThreshold(graph, answers, threshold);
+    String label = graph.apply("Gather", graph.texts(labels), chosen);
+    graph.output("label", label, TensorType.STRING, List.of());
+    graph.output("probabilities", answers, TensorType.FLOAT, List.of(labels.size()));
+  }
+
+  private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {
+    String second = graph.columns(probabilities, 1);
+    String reached = graph.apply("GreaterOrEqual", second, graph.number(threshold));
+    String classes = graph.cast(reached, TensorType.INT64);
+    return graph.reshape(classes, -1);
+  }
+
+  private static String mostProbable(OnnxGraph graph, String probabilities) {
+    return graph.add(
+        "ArgMax",
+        List.of(probabilities),
+        OnnxAttribute.of("axis", 1),
+        OnnxAttribute.of("keepdims", 0));
+  }
+
+  @Override
+  public Templates templates() {
+    Templates templates =
+        Templates.beside(ClassificationExport.class, "classes/")
+            .with("printed", "the most probable class and its probability")
+            .with("contained", "the names of the classes")
+            .with("variables", "label, probabilities")
+            .with("classes", labels.size())
+            .withList("labels", labels.stream().map(Templates::cell))
+            .withOptional("threshold", threshold);
+    return threshold == null
+        ? templates
+        : templates
+            .with("graphThreshold", (double) threshold.floatValue())
+            .with("first", Templates.cell(labels.get(0)))
+            .with("second", Templates.cell(labels.get(1)));
+  }
+
+  @Override
+  public boolean assessmentRevealsItems() {
+    return false;
+  }
+}

@@ -1,0 +1,86 @@
+package io.trainyard.engine.export.label;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.engine.export.LabelExport;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.targets.RegressionLoss;
+import io.trainyard.engine.targets.TweedieDeviance;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The outputs of a model that predicts a number: the prediction and the ends of its range. */
+public record RegressionExport(String name, RegressionLoss loss, double shift, double margin)
+    implements LabelExport {
+  @Override
+  public void addOutputs(OnnxGraph graph, String answers) {
+    String wide = graph.cast(answers, TensorType.DOUBLE);
+    String centre = limited(graph, with(graph, "Add", wide, shift));
+    List<RegressionLoss.IntervalBound> ends = ends().toList();
+    for (int i = 0; i < ends.size(); i++) {
+      String target = limited(graph, with(graph, "Add", centre, ends.get(i).shift()));
+      graph.output(
+          PredictedNumber.COLUMNS.get(i),
+          with(graph, "Mul", value(graph, target), ends.get(i).factor()),
+          TensorType.DOUBLE,
+          List.of(1));
+    }
+  }
+
+  private Stream<RegressionLoss.IntervalBound> ends() {
+    return Stream.of(0.0, -margin, margin).map(loss::rangeEnd);
+  }
+
+  private String limited(OnnxGraph graph, String target) {
+    return with(
+        graph, "Max", with(graph, "Min", target, loss.targets().most()), loss.targets().least());
+  }
+
+  private String value(OnnxGraph graph, String target) {
+    String x =
+        with(
+            graph,
+            "Add",
+            with(graph, "Mul", target, loss.targets().deviation()),
+            loss.targets().mean());
+    Double offset = loss.targets().logOffset();
+    return offset == null ? x : with(graph, "Sub", graph.apply("Exp", x), offset);
+  }
+
+  private static String with(OnnxGraph graph, String operator, String tensor, double number) {
+    return graph.apply(operator, tensor, graph.doubles(number));
+  }
+
+  @Override
+  public Templates templates() {
+    return Templates.beside(RegressionExport.class, "numbers/")
+        .with("printed", "the prediction and the ends of its range")
+        .with("contained", "of the answer")
+        .withList("variables", PredictedNumber.COLUMNS.stream())
+        .with("labelName", Words.safe(name))
+        .with("least", loss.targets().least())
+        .with("most", loss.targets().most())
+        .with("mean", loss.targets().mean())
+        .with("deviation", loss.targets().deviation())
+        .with("shift", shift)
+        .with(
+            "ends",
+            ends()
+                .map(end -> "{" + end.shift() + ", " + end.factor() + "}")
+                .collect(Collectors.joining(", ")))
+        .with(
+            "meaning",
+            loss instanceof TweedieDeviance || loss.targets().logOffset() == null
+                ? "an expected value"
+                : "a typical value")
+        .withOptional("logOffset", loss.targets().logOffset());
+  }
+
+  @Override
+  public boolean assessmentRevealsItems() {
+    return true;
+  }
+}

@@ -1,5 +1,0 @@
-/** The test for items that are unlike the training data, in Java and as part of an ONNX graph. */
-@NullMarked
-package io.trainyard.engine.familiarity;
-
-import org.jspecify.annotations.NullMarked;

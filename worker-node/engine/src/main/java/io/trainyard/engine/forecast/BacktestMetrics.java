@@ -1,0 +1,148 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.forecast.SeriesScore;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.MemberScore;
+import io.trainyard.contract.score.NumberErrors;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+
+/** What the backtests of a model say about it, in the unit of its label. */
+record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
+  NumberErrors errors() {
+    double rmse = Math.sqrt(errors(Backtest::mean).map(off -> off * off).average().orElse(0));
+    return new NumberErrors(
+        errors(Backtest::mean).count(),
+        error(Backtest::mean),
+        rmse,
+        null,
+        error(Backtest::baseline),
+        List.of());
+  }
+
+  /** Null without backtests. */
+  @Nullable Estimate estimate() {
+    if (backtests.isEmpty()) {
+      return null;
+    }
+    int season = SeasonalNaive.of(model).season();
+    ForecastSpan span =
+        new ForecastSpan(
+            model.horizon(),
+            model.step().word(),
+            season == 1
+                ? ForecastSpan.LAST_VALUE
+                : model.step().wordForSteps(season).orElse("season"),
+            (int) backtests.stream().mapToLong(Backtest::origin).distinct().count(),
+            new ForecastSpan.Details(bySeries().size(), share(), isClearlyBetter()));
+    return Estimate.ofErrors(errors(), independentErrors()).withSpan(span);
+  }
+
+  /** The errors of one backtest share its miss of the level, so they count as their square root. */
+  private double independentErrors() {
+    return Math.max(1, Backtest.distinctValues(backtests) / Math.sqrt(model.horizon()));
+  }
+
+  /**
+   * A paired t-test. Both forecasts err at the same hard times, so comparing them there tells much
+   * more than their means do. Each horizon of each series counts once, and a shock no more than
+   * any.
+   */
+  private boolean isClearlyBetter() {
+    Map<List<Object>, double[]> periods = new LinkedHashMap<>();
+    for (Backtest test : backtests) {
+      for (int i : test.judged().toArray()) {
+        long period = (test.origin() + i - model.cutoff()) / model.horizon();
+        double[] sums =
+            periods.computeIfAbsent(List.of(test.past().id(), period), key -> new double[2]);
+        sums[0] += Math.abs(test.mean()[i] - test.actual()[i]);
+        sums[1] += Math.abs(test.baseline()[i] - test.actual()[i]);
+      }
+    }
+    double[] gains =
+        periods.values().stream()
+            .mapToDouble(sums -> (sums[1] - sums[0]) / (sums[1] + sums[0]))
+            .filter(Double::isFinite)
+            .toArray();
+    double mean = DoubleStream.of(gains).average().orElse(0);
+    double squares = DoubleStream.of(gains).map(gain -> Math.pow(gain - mean, 2)).sum();
+    int freedom = gains.length - 1;
+    return freedom >= 2
+        && error(Backtest::mean) < error(Backtest::baseline)
+        && mean > StudentT.quantile(freedom) * Math.sqrt(squares / freedom / gains.length);
+  }
+
+  /** The error relative to the true values; NaN unless they are amounts that are never negative. */
+  double relativeError() {
+    DoubleSummaryStatistics actual =
+        backtests.stream()
+            .flatMapToDouble(test -> test.judged().mapToDouble(i -> test.actual()[i]))
+            .summaryStatistics();
+    return new HorizonTotals(model).haveMeaning() && actual.getMin() >= 0
+        ? error(Backtest::mean) / actual.getAverage()
+        : Double.NaN;
+  }
+
+  private @Nullable Double share() {
+    double relative = relativeError();
+    return relative <= 1 ? relative : null;
+  }
+
+  /** The worst first: by their relative errors if there are such, or else by their errors. */
+  List<SeriesScore> series(Map<List<String>, PredictedNumber> totals) {
+    return bySeries().values().stream()
+        .map(own -> new BacktestMetrics(model, own))
+        .sorted(
+            Comparator.<BacktestMetrics>comparingDouble(own -> -own.relativeError())
+                .thenComparingDouble(own -> -own.error(Backtest::mean)))
+        .map(own -> own.score(totals))
+        .toList();
+  }
+
+  private SeriesScore score(Map<List<String>, PredictedNumber> totals) {
+    List<String> id = backtests.get(0).past().id();
+    return new SeriesScore(
+        ForecastCharts.name(model, id),
+        error(Backtest::mean),
+        error(Backtest::baseline),
+        share(),
+        totals.get(id));
+  }
+
+  private Map<List<String>, List<Backtest>> bySeries() {
+    return backtests.stream()
+        .collect(
+            Collectors.groupingBy(
+                test -> test.past().id(), LinkedHashMap::new, Collectors.toList()));
+  }
+
+  List<MemberScore> members(Map<String, Double> weights) {
+    return weights.entrySet().stream()
+        .map(
+            entry ->
+                new MemberScore(
+                    entry.getKey(),
+                    error(test -> Objects.requireNonNull(test.members().get(entry.getKey()))),
+                    entry.getValue()))
+        .toList();
+  }
+
+  private double error(Function<Backtest, double[]> forecast) {
+    return errors(forecast).average().orElse(0);
+  }
+
+  private DoubleStream errors(Function<Backtest, double[]> forecast) {
+    return backtests.stream().flatMapToDouble(test -> test.errors(forecast.apply(test)));
+  }
+}

@@ -1,0 +1,110 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.data.forecast.Series;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Forecasts from origins between the cutoff and the end. Nothing in a backtest rests on a value
+ * from its origin on: the network learned before the cutoff, the other members see only the past,
+ * and the weights follow from earlier errors.
+ *
+ * @param step called between pieces of work; it may throw to stop
+ */
+record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable step) {
+  private static final int MAX_SERIES = 100;
+  private static final int MAX_ORIGINS = 16;
+
+  /** Of all series together, because a pretrained member takes a while for each. */
+  private static final int MAX_FORECASTS = 300;
+
+  private static final int AT_ONCE = 32;
+
+  static int mostForecasts(ForecastPreparation model) {
+    return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
+  }
+
+  /** The oldest first. */
+  List<Backtest> run(List<Series> all) {
+    List<Series> tested = sample(all);
+    List<Start> starts =
+        LongStream.of(origins(tested))
+            .boxed()
+            .flatMap(origin -> tested.stream().map(series -> start(series, origin)))
+            .filter(Start::canBeJudged)
+            .toList();
+    List<Backtest> done = new ArrayList<>();
+    // Several origins at once, so that a single series has work for all threads, too.
+    for (int from = 0; from < starts.size(); from += AT_ONCE) {
+      run(starts.subList(from, Math.min(starts.size(), from + AT_ONCE)), done);
+      step.run();
+    }
+    return done;
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // They are never compared.
+  private record Start(Series past, double[] actual) {
+    boolean canBeJudged() {
+      return past.known().findAny().isPresent()
+          && DoubleStream.of(actual).anyMatch(Double::isFinite);
+    }
+  }
+
+  private Start start(Series series, long origin) {
+    return new Start(
+        series.before(origin, model.source(), model.horizon()),
+        LongStream.range(origin, origin + model.horizon()).mapToDouble(series::valueAt).toArray());
+  }
+
+  private void run(List<Start> starts, List<Backtest> done) {
+    List<Series> pasts = starts.stream().map(Start::past).toList();
+    List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
+    List<double[]> baselines = SeasonalNaive.of(model).forecast(pasts);
+    for (int i = 0; i < starts.size(); i++) {
+      Series past = pasts.get(i);
+      double[] mean =
+          ForecastEnsemble.mean(
+              past, forecasts.get(i), EnsembleWeights.of(ensemble, done, past.end()));
+      done.add(
+          new Backtest(past, starts.get(i).actual(), forecasts.get(i), mean, baselines.get(i)));
+    }
+  }
+
+  /** Evenly through the series, from the largest values to the smallest. */
+  private List<Series> sample(List<Series> all) {
+    List<Series> sorted =
+        bySize(
+            all.stream()
+                .filter(series -> series.first() < model.cutoff() && series.end() > model.cutoff())
+                .toList());
+    int count = Math.min(MAX_SERIES, sorted.size());
+    return IntStream.range(0, count)
+        .mapToObj(i -> sorted.get((2 * i + 1) * sorted.size() / (2 * count)))
+        .toList();
+  }
+
+  /** The largest values first. */
+  static List<Series> bySize(List<Series> all) {
+    IdentityHashMap<Series, Double> sizes = new IdentityHashMap<>();
+    all.forEach(series -> sizes.put(series, -series.known().map(Math::abs).average().orElse(0)));
+    return all.stream().sorted(Comparator.comparing(sizes::get)).toList();
+  }
+
+  private long[] origins(List<Series> tested) {
+    long[] ends = tested.stream().mapToLong(Series::end).sorted().toArray();
+    long end = ends.length == 0 ? model.cutoff() : ends[ends.length / 2];
+    long room = Math.max(0, end - model.horizon() - model.cutoff());
+    long count =
+        Math.min(room + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
+    return LongStream.range(0, count)
+        .map(i -> model.cutoff() + i * room / Math.max(1, count - 1))
+        .toArray();
+  }
+}

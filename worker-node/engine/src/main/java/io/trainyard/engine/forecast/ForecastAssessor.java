@@ -1,0 +1,55 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.data.forecast.EndedSeries;
+import io.trainyard.data.forecast.Series;
+import io.trainyard.engine.kind.InferenceModel;
+import io.trainyard.engine.kind.WholeTablePredictor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the backtests of a trained model, and gives it their weights and ranges. */
+record ForecastAssessor(ForecastPreparation forecast) {
+  WholeTablePredictor.Assessed judge(InferenceModel inUse, Runnable step) throws IOException {
+    List<Series> all = forecast.history().stream().map(Series::of).toList();
+    ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inUse);
+    List<Backtest> backtests = new Backtester(forecast, ensemble, step).run(all);
+    Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
+    Shock shock = Shock.among(new ConformalIntervals(forecast).byOrigin(backtests)).orElse(null);
+    ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
+    ForecastPreparation blended = forecast.withBlend(blend);
+    ForecastCharts charts = new ForecastCharts(blended, blend.margins(), backtests);
+    HorizonTotals sums = new HorizonTotals(blended);
+    List<ForecastChart> drawn = new ArrayList<>();
+    Map<List<String>, PredictedNumber> totals = new HashMap<>();
+    new ForecastPredictor(blended, ensemble)
+        .of(
+            charts.shown(EndedSeries.current(all, forecast)),
+            (series, steps) -> {
+              drawn.add(charts.of(series, steps));
+              totals.put(series.id(), sums.of(series, steps).number());
+            });
+    BacktestMetrics verdict = new BacktestMetrics(blended, backtests);
+    return new WholeTablePredictor.Assessed(
+        blended,
+        Assessment.ofForecast(
+            verdict.estimate(),
+            new ForecastFindings(blended, all, verdict).of(shock),
+            verdict.members(weights),
+            drawn,
+            verdict.series(sums.haveMeaning() ? totals : Map.of())),
+        verdict.errors());
+  }
+
+  private ForecastBlend blend(Map<String, Double> weights, List<Backtest> usual) {
+    List<Double> margins = new ConformalIntervals(forecast).measured(usual);
+    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).measured(usual, margins));
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.data.forecast.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what the control center and the report draw of a forecast. */
+record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Backtest> backtests) {
+  private static final int MIN_VALUES = 120;
+  private static final int MAX_VALUES = 1500;
+
+  /** The series with backtests that have the largest values. */
+  List<Series> shown(List<Series> all) {
+    Set<List<String>> tested =
+        backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
+    return Backtester.bySize(all.stream().filter(series -> tested.contains(series.id())).toList())
+        .stream()
+        .limit(ForecastChart.MAX_SERIES)
+        .toList();
+  }
+
+  static String name(ForecastPreparation model, List<String> id) {
+    return id.isEmpty() ? model.source().label() : String.join(" ", id);
+  }
+
+  ForecastChart of(Series series, List<PredictedNumber> forecast) {
+    long wanted = Math.min(MAX_VALUES, Math.max(MIN_VALUES, 2 * (series.end() - model.cutoff())));
+    long first = Math.max(series.first(), series.end() - wanted);
+    List<@Nullable Double> values = new ArrayList<>();
+    for (long time = first; time < series.end(); time++) {
+      float value = series.valueAt(time);
+      values.add(Float.isNaN(value) ? null : Double.valueOf(Float.toString(value)));
+    }
+    return new ForecastChart(
+        name(model, series.id()),
+        LongStream.range(first, series.end() + model.horizon())
+            .mapToObj(model.step()::text)
+            .toList(),
+        values,
+        new ForecastChart.Part(values.size(), forecast),
+        parts(series, first));
+  }
+
+  /** From the latest one back, those that do not overlap. */
+  private List<ForecastChart.Part> parts(Series series, long first) {
+    List<ForecastChart.Part> parts = new ArrayList<>();
+    long free = Long.MAX_VALUE;
+    for (int i = backtests.size() - 1; i >= 0; i--) {
+      Backtest test = backtests.get(i);
+      if (test.past().id().equals(series.id())
+          && test.origin() >= first
+          && test.origin() + model.horizon() <= free) {
+        List<PredictedNumber> steps =
+            new ConformalIntervals(model).around(test.mean(), test.past(), margins);
+        int happened = (int) Math.min(steps.size(), series.end() - test.origin());
+        parts.add(
+            0, new ForecastChart.Part((int) (test.origin() - first), steps.subList(0, happened)));
+        free = test.origin();
+      }
+    }
+    return parts;
+  }
+}

@@ -1,0 +1,41 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.data.forecast.Series;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The forecasts of a model from the ends of series. */
+record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
+  private static final int AT_ONCE = 32;
+
+  /** Receives the forecast of one series. */
+  @FunctionalInterface
+  interface Receiver {
+    void accept(Series series, List<PredictedNumber> steps) throws IOException;
+  }
+
+  /** Hands on each forecast soon, so that the receiver can stop the rest. */
+  void of(List<Series> all, Receiver receiver) throws IOException {
+    ConformalIntervals intervals = new ConformalIntervals(model);
+    ForecastBlend blend =
+        Objects.requireNonNullElseGet(
+            model.blend(), () -> new ForecastBlend(Map.of(), intervals.assumed()));
+    for (int from = 0; from < all.size(); from += AT_ONCE) {
+      List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
+      List<Series> pasts =
+          some.stream()
+              .map(series -> series.before(series.end(), model.source(), model.horizon()))
+              .toList();
+      List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
+      for (int i = 0; i < some.size(); i++) {
+        double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());
+        receiver.accept(some.get(i), intervals.around(mean, pasts.get(i), blend.margins()));
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.engine.forecast.classical;
+
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.forecast.Series;
+import io.trainyard.data.threads.ComputeThreads;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the classical methods share: they get no gaps, no effects of inputs, and one short season at
+ * most.
+ */
+final class PerSeriesPipeline {
+  /** A longer season, such as 52 weeks, has too many effects to estimate each alone. */
+  private static final int LONGEST_SHORT_SEASON = 48;
+
+  /** With the week taken out, a year need not be whole weeks, and holidays keep their dates. */
+  private static final Map<Integer, Integer> YEARS = Map.of(364, 365, 260, 261);
+
+  @FunctionalInterface
+  interface Method {
+    /** The season is 1 if there is none; otherwise the values hold it twice. */
+    double[] forecast(double[] values, int season);
+  }
+
+  private PerSeriesPipeline() {}
+
+  static List<double[]> forecast(List<Series> pasts, TimeStep step, int horizon, Method method) {
+    double[][] next = new double[pasts.size()][];
+    ComputeThreads.shared()
+        .forEach(next.length, i -> next[i] = forecast(pasts.get(i), step, horizon, method));
+    return List.of(next);
+  }
+
+  private static double[] forecast(Series past, TimeStep step, int horizon, Method method) {
+    int season = step.season(past.length() / 2);
+    double[] values = past.filled(season);
+    double last = values[values.length - 1];
+    double[] next = new double[horizon];
+    if (Arrays.stream(values).allMatch(value -> value == last)) {
+      Arrays.fill(next, last);
+      return next;
+    }
+    List<Integer> seasons =
+        step.seasons().stream()
+            .map(s -> YEARS.getOrDefault(s, s))
+            .filter(s -> 2 * s <= values.length)
+            .toList();
+    double[] found =
+        ExogenousRegression.around(
+            past, values, season, horizon, rest -> withSeasons(rest, seasons, method));
+    Arrays.setAll(next, i -> Double.isFinite(found[i]) ? found[i] : last);
+    return next;
+  }
+
+  private static double[] withSeasons(double[] values, List<Integer> seasons, Method method) {
+    int first = seasons.isEmpty() ? 1 : seasons.get(0);
+    if (first > LONGEST_SHORT_SEASON) {
+      return Seasonality.cautious(values, first, true)
+          .around(values, rest -> withSeasons(rest, seasons.subList(1, seasons.size()), method));
+    }
+    if (seasons.size() < 2) {
+      return method.forecast(values, first);
+    }
+    Seasonality shorter = Seasonality.of(values, first, true);
+    return Seasonality.cautious(shorter.removedFrom(values), seasons.get(1), shorter.factors())
+        .around(values, rest -> method.forecast(rest, first));
+  }
+}

@@ -1,0 +1,179 @@
+package io.trainyard.engine.forecast.classical;
+
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+
+/** What each step of a season adds to a series, or the factor that it applies. */
+final class Seasonality {
+  /** Dividing by a smaller factor would blow up the noise. */
+  private static final double MIN_FACTOR = 0.05;
+
+  /** Half the widths of the windows over neighbouring steps that {@link #cautious} tries. */
+  private static final int[] REACHES = {0, 1, 3, 7, 15, 30};
+
+  private final double[] effects;
+  private final boolean factors;
+
+  private Seasonality(double[] effects, boolean factors) {
+    double mean = Arrays.stream(effects).average().orElseThrow();
+    this.factors = factors;
+    this.effects = Arrays.stream(effects).map(effect -> effect - mean).toArray();
+  }
+
+  static Seasonality none() {
+    return new Seasonality(new double[1], false);
+  }
+
+  /**
+   * The classical decomposition: the mean deviation from a moving average. Needs two seasons.
+   *
+   * @param factors granted only where the values allow it
+   */
+  static Seasonality of(double[] values, int length, boolean factors) {
+    boolean relative = factors && Arrays.stream(values).allMatch(value -> value > 0);
+    Sums sums = new Sums(deviations(values, length, relative), length);
+    Seasonality season = new Seasonality(sums.means(0), relative);
+    return season.usable() ? season : of(values, length, false);
+  }
+
+  /**
+   * For a long season, of which there are few. It is smoothed and shrunk as far as that helps to
+   * tell each season from the other ones, so noise alone gives almost no effects.
+   */
+  static Seasonality cautious(double[] values, int length, boolean factors) {
+    boolean relative = factors && Arrays.stream(values).allMatch(value -> value > 0);
+    double[] deviations = deviations(values, length, relative);
+    Sums sums = new Sums(deviations, length);
+    double[] effects = new double[length];
+    double mostExplained = 0;
+    for (int reach : REACHES) {
+      boolean blursTheSeason = 8 * reach > length;
+      if (blursTheSeason) {
+        break;
+      }
+      double[] fromOthers = sums.fromOtherSeasons(reach);
+      double product = dot(fromOthers, deviations);
+      double squares = dot(fromOthers, fromOthers);
+      double share = product > 0 ? Math.min(1, product / squares) : 0;
+      double explained = share * (2 * product - share * squares);
+      if (explained > mostExplained) {
+        mostExplained = explained;
+        effects = Arrays.stream(sums.means(reach)).map(mean -> share * mean).toArray();
+      }
+    }
+    Seasonality season = new Seasonality(effects, relative);
+    return season.usable() ? season : cautious(values, length, false);
+  }
+
+  int length() {
+    return effects.length;
+  }
+
+  boolean factors() {
+    return factors;
+  }
+
+  /** A factor or a summand for each step, from the first value on. */
+  double[] effects() {
+    return Arrays.stream(effects).map(effect -> factors ? 1 + effect : effect).toArray();
+  }
+
+  double[] removedFrom(double[] values) {
+    double[] rest = new double[values.length];
+    Arrays.setAll(rest, i -> factors ? values[i] / (1 + at(i)) : values[i] - at(i));
+    return rest;
+  }
+
+  /** Lets a method forecast the values without this season, and puts it back. */
+  double[] around(double[] values, UnaryOperator<double[]> method) {
+    double[] next = method.apply(removedFrom(values));
+    int n = values.length;
+    Arrays.setAll(next, i -> factors ? next[i] * (1 + at(n + i)) : next[i] + at(n + i));
+    return next;
+  }
+
+  private double at(int position) {
+    return effects[position % effects.length];
+  }
+
+  private boolean usable() {
+    return !factors || Arrays.stream(effects).allMatch(effect -> 1 + effect >= MIN_FACTOR);
+  }
+
+  /** From the centred mean over one season; NaN at both ends, where there is none. */
+  private static double[] deviations(double[] values, int length, boolean relative) {
+    double[] deviations = new double[values.length];
+    Arrays.fill(deviations, Double.NaN);
+    int half = length / 2;
+    double sum = Arrays.stream(values, 0, 2 * half).sum();
+    for (int i = half; i + half < values.length; i++) {
+      sum += values[i + half];
+      double ends = length % 2 == 0 ? (values[i - half] + values[i + half]) / 2 : 0;
+      double level = (sum - ends) / length;
+      deviations[i] = relative ? values[i] / level - 1 : values[i] - level;
+      sum -= values[i - half];
+    }
+    return deviations;
+  }
+
+  /** Over the length of the first; it skips what is not a number. */
+  static double dot(double[] first, double[] second) {
+    double sum = 0;
+    for (int i = 0; i < first.length; i++) {
+      double product = first[i] * second[i];
+      sum += Double.isFinite(product) ? product : 0;
+    }
+    return sum;
+  }
+
+  /** The deviations, added up by their step in the season. */
+  private static final class Sums {
+    private final double[] deviations;
+    private final double[] sums;
+    private final int[] counts;
+
+    Sums(double[] deviations, int length) {
+      this.deviations = deviations;
+      sums = new double[length];
+      counts = new int[length];
+      for (int i = 0; i < deviations.length; i++) {
+        if (Double.isFinite(deviations[i])) {
+          sums[i % length] += deviations[i];
+          counts[i % length]++;
+        }
+      }
+    }
+
+    double[] means(int reach) {
+      double[] own = new double[sums.length];
+      Arrays.setAll(own, step -> sums[step] / Math.max(1, counts[step]));
+      return smoothed(own, reach, true);
+    }
+
+    /** For each deviation, the mean of those at its step in the other seasons; NaN if none. */
+    double[] fromOtherSeasons(int reach) {
+      double[] others = new double[deviations.length];
+      Arrays.setAll(
+          others, i -> (sums[i % sums.length] - deviations[i]) / (counts[i % sums.length] - 1));
+      return smoothed(others, reach, false);
+    }
+
+    private static double[] smoothed(double[] numbers, int reach, boolean ring) {
+      double[] smoothed = new double[numbers.length];
+      for (int i = 0; i < numbers.length; i++) {
+        double sum = 0;
+        double weights = 0;
+        for (int away = -reach; away <= reach; away++) {
+          int at = ring ? Math.floorMod(i + away, numbers.length) : i + away;
+          if (at >= 0 && at < numbers.length && Double.isFinite(numbers[at])) {
+            int weight = reach + 1 - Math.abs(away);
+            sum += weight * numbers[at];
+            weights += weight;
+          }
+        }
+        smoothed[i] = Double.isFinite(numbers[i]) ? sum / weights : Double.NaN;
+      }
+      return smoothed;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.trainyard.engine.novelty;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the {@link ColumnRanges} of rows in one pass. Not thread-safe. */
+public final class ColumnRangesFitter {
+
+  private static final float MIN_SLACK = 0.25f;
+  private static final float MAX_SLACK = 10;
+
+  /** The share of new rows from the same source that may be outside a range. */
+  private static final double FALSE_ALARMS = 0.02;
+
+  /** The same for unknown words, in each column. */
+  private static final double NEW_WORDS = 0.01;
+
+  private final List<InputColumn> inputs;
+  private final List<Extreme> lows;
+  private final List<Extreme> highs;
+  private final long[] ones;
+  private long rows;
+
+  public ColumnRangesFitter(List<InputColumn> inputs) {
+    this.inputs = inputs;
+    this.lows = inputs.stream().map(column -> new Extreme()).toList();
+    this.highs = inputs.stream().map(column -> new Extreme()).toList();
+    this.ones = new long[ColumnRanges.size(inputs)];
+  }
+
+  /** The largest of some numbers with its row, and the second largest. */
+  private static final class Extreme {
+    private float first = Float.NEGATIVE_INFINITY;
+    private float second = Float.NEGATIVE_INFINITY;
+    private long row;
+
+    void add(float value, long of) {
+      second = Math.max(second, Math.min(first, value));
+      if (value > first) {
+        first = value;
+        row = of;
+      }
+    }
+  }
+
+  /** Takes the numbers that a network receives for a row. */
+  public void add(float[] item) {
+    float[] values = ColumnRanges.values(item, inputs);
+    for (int column = 0; column < values.length; column++) {
+      lows.get(column).add(-values[column], rows);
+      highs.get(column).add(values[column], rows);
+    }
+    for (int at = 0; at < ones.length; at++) {
+      ones[at] += item[at] == 1 ? 1 : 0;
+    }
+    rows++;
+  }
+
+  /** Needs at least one row. */
+  public ColumnRanges ranges() {
+    float[] lowest = new float[lows.size()];
+    float[] highest = new float[lows.size()];
+    for (int column = 0, at = 0; column < lowest.length; column++) {
+      InputColumn input = inputs.get(column);
+      boolean open = input instanceof CategoryInput category && expectsNewWords(at, category);
+      lowest[column] = input instanceof CategoryInput ? (open ? 0 : 1) : -lows.get(column).first;
+      highest[column] = highs.get(column).first;
+      at += input.size();
+    }
+    return new ColumnRanges(lowest, highest, slack());
+  }
+
+  /**
+   * Good and Turing: a new word is as likely as one that occurred once. Words without an input look
+   * like new ones, and lists and codes with parts are expected to be new.
+   */
+  private boolean expectsNewWords(int from, CategoryInput column) {
+    int to = from + column.values().size();
+    long repeated = Arrays.stream(ones, from, to).filter(count -> count > 1).sum();
+    return !column.parts().isEmpty() || rows - repeated > NEW_WORDS * rows;
+  }
+
+  /** Judges each row by the ranges of all other rows, and lets only few of them fail. */
+  private float slack() {
+    Map<Long, Float> beyond = new HashMap<>();
+    for (int column = 0; column < lows.size(); column++) {
+      if (inputs.get(column) instanceof NumberInput) {
+        addExcess(lows.get(column), highs.get(column), beyond);
+        addExcess(highs.get(column), lows.get(column), beyond);
+      }
+    }
+    float needed =
+        beyond.values().stream()
+            .sorted(Comparator.reverseOrder())
+            .skip((long) (FALSE_ALARMS * rows))
+            .findFirst()
+            .orElse(0f);
+    return Math.max(MIN_SLACK, Math.min(MAX_SLACK, needed));
+  }
+
+  private static void addExcess(Extreme end, Extreme opposite, Map<Long, Float> beyond) {
+    float width = ColumnRanges.width(-opposite.first, end.second);
+    beyond.merge(end.row, (end.first - end.second) / width, Math::max);
+  }
+}

@@ -1,0 +1,103 @@
+package io.trainyard.engine.novelty;
+
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A picture without an encoder: for each cell of a coarse grid, its mean colour and how much that
+ * changes to the right and downwards. Unlike the pixels, this hardly depends on small shifts.
+ */
+public record PictureSketch(int rows, int columns, int channels) implements NoveltyFeatures {
+
+  private static final int GRID = 4;
+
+  /** Makes edges count about as much as colours. */
+  private static final float EDGE_WEIGHT = 8;
+
+  public PictureSketch {
+    NoveltyDetector.require(rows > GRID && columns > GRID && (channels == 1 || channels == 3));
+  }
+
+  /** Empty if the items are no pictures, or too small for the grid. */
+  public static Optional<PictureSketch> forShape(ItemShape shape) {
+    return shape.pictureChannels() > 0 && Math.min(shape.length(0), shape.length(1)) > GRID
+        ? Optional.of(new PictureSketch(shape.length(0), shape.length(1), shape.pictureChannels()))
+        : Optional.empty();
+  }
+
+  @Override
+  public int size() {
+    return (channels + 2) * GRID * GRID;
+  }
+
+  @Override
+  public boolean fits(ItemShape input) {
+    return forShape(input).equals(Optional.of(this));
+  }
+
+  /** The last row and column have no neighbours, and what does not fill a cell is left out. */
+  private static int cell(int length) {
+    return (length - 1) / GRID;
+  }
+
+  @Override
+  public float[] of(float[] item) {
+    float[] sketch = new float[size()];
+    float share = 1f / (cell(rows) * cell(columns));
+    for (int row = 0; row < GRID * cell(rows); row++) {
+      for (int column = 0; column < GRID * cell(columns); column++) {
+        int place = row / cell(rows) * GRID + column / cell(columns);
+        addPixel(item, (row * columns + column) * channels, share, sketch, place);
+      }
+    }
+    return sketch;
+  }
+
+  private void addPixel(float[] item, int pixel, float share, float[] sketch, int place) {
+    float edge = share * EDGE_WEIGHT / channels;
+    for (int channel = 0; channel < channels; channel++) {
+      int at = pixel + channel;
+      sketch[channel * GRID * GRID + place] += share * item[at];
+      sketch[channels * GRID * GRID + place] += edge * Math.abs(item[at + channels] - item[at]);
+      sketch[(channels + 1) * GRID * GRID + place] +=
+          edge * Math.abs(item[at + columns * channels] - item[at]);
+    }
+  }
+
+  @Override
+  public String addTo(OnnxGraph graph, String items) {
+    String pixels = graph.reshape(items, -1, rows, columns, channels);
+    String planes = graph.transpose(pixels, 0, 3, 1, 2);
+    String here = shifted(graph, planes, 0, 0);
+    List<String> layers =
+        List.of(
+            here,
+            edges(graph, here, shifted(graph, planes, 0, 1)),
+            edges(graph, here, shifted(graph, planes, 1, 0)));
+    long[] cell = {cell(rows), cell(columns)};
+    String means =
+        graph.add(
+            "AveragePool",
+            List.of(graph.concat(1, layers)),
+            OnnxAttribute.of("kernel_shape", cell),
+            OnnxAttribute.of("strides", cell));
+    return graph.apply("Flatten", means);
+  }
+
+  private String shifted(OnnxGraph graph, String planes, long down, long right) {
+    String ends =
+        graph.integers(down + (long) GRID * cell(rows), right + (long) GRID * cell(columns));
+    return graph.apply("Slice", planes, graph.integers(down, right), ends, graph.integers(2, 3));
+  }
+
+  private String edges(OnnxGraph graph, String here, String neighbours) {
+    String steps = graph.apply("Abs", graph.apply("Sub", neighbours, here));
+    return graph.apply(
+        "Mul",
+        graph.apply("ReduceSum", steps, graph.integers(1)),
+        graph.number(EDGE_WEIGHT / channels));
+  }
+}

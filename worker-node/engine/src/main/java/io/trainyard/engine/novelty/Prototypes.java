@@ -1,0 +1,54 @@
+package io.trainyard.engine.novelty;
+
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.vectors.Vectors;
+import java.util.List;
+
+/**
+ * Means of similar training items. An item that is far from all of them is unfamiliar.
+ *
+ * @param means one after the other, each as long as the view
+ * @param limit the largest squared distance of a familiar item from the nearest mean
+ */
+@SuppressWarnings("ArrayRecordComponent") // Up to some hundred thousand numbers.
+public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
+
+  public Prototypes {
+    NoveltyDetector.require(view != null && means != null && limit >= 0 && Float.isFinite(limit));
+    NoveltyDetector.require(
+        means.length > 0 && means.length % view.size() == 0 && NoveltyDetector.allFinite(means));
+  }
+
+  boolean isFar(float[] item) {
+    return nearest(means, view.of(item)) > limit;
+  }
+
+  /** The squared distance of a point from the nearest of some means. */
+  static float nearest(float[] means, float[] point) {
+    float least = Float.POSITIVE_INFINITY;
+    for (int from = 0; from < means.length; from += point.length) {
+      least = Math.min(least, Vectors.squaredDistance(point, means, from));
+    }
+    return least;
+  }
+
+  /** Computes |x|² - 2 x·m + |m|², which needs no tensor of all differences. */
+  String addTo(OnnxGraph graph, String items) {
+
+    String points = view.addTo(graph, items);
+    String all = graph.floats(List.of(means.length / view.size(), view.size()), means);
+    String products =
+        graph.add(
+            "Gemm",
+            List.of(points, all, graph.rowSums(graph.apply("Mul", all, all))),
+            OnnxAttribute.ofFloat("alpha", -2),
+            OnnxAttribute.of("transB", 1));
+    String lengths =
+        graph.apply("ReduceSum", graph.apply("Mul", points, points), graph.integers(1));
+    String near =
+        graph.apply("LessOrEqual", graph.apply("Add", products, lengths), graph.number(limit));
+    return graph.apply("Less", graph.rowSums(graph.cast(near, TensorType.FLOAT)), graph.number(1));
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.engine.novelty;
+
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * A recording without an encoder: for each channel, its mean, and how much it changes within 1, 2,
+ * 4 and more steps. Unlike the values, this hardly depends on when something happens.
+ */
+public record RecordingSketch(int channels, int steps) implements NoveltyFeatures {
+  /** Changes are compared by their logarithms; smaller ones than this are all alike. */
+  private static final float MIN_CHANGE = 0.01f;
+
+  public RecordingSketch {
+    NoveltyDetector.require(
+        channels > 0 && steps > 1 && (long) channels * steps <= SeriesPreparation.MAX_VALUES);
+  }
+
+  @Override
+  public int size() {
+    return channels * (1 + lags().length);
+  }
+
+  @Override
+  public boolean fits(ItemShape input) {
+    return input.equals(ItemShape.of(channels, steps));
+  }
+
+  private int[] lags() {
+    return IntStream.iterate(1, lag -> lag <= steps / 2, lag -> 2 * lag).toArray();
+  }
+
+  @Override
+  public float[] of(float[] item) {
+    FloatBuffer sketch = FloatBuffer.allocate(size());
+    for (int first = 0; first < channels * steps; first += steps) {
+      sketch.put((float) mean(first, steps, at -> item[at]));
+      for (int lag : lags()) {
+        double change = mean(first, steps - lag, at -> Math.abs(item[at + lag] - item[at]));
+        sketch.put((float) StrictMath.log(change + MIN_CHANGE));
+      }
+    }
+    return sketch.array();
+  }
+
+  private static double mean(int first, int count, IntToDoubleFunction values) {
+    double sum = 0;
+    for (int at = first; at < first + count; at++) {
+      sum += values.applyAsDouble(at);
+    }
+    return sum / count;
+  }
+
+  @Override
+  public String addTo(OnnxGraph graph, String items) {
+    String values = graph.reshape(items, -1, channels, steps);
+    List<String> parts = new ArrayList<>(List.of(graph.apply("GlobalAveragePool", values)));
+    for (int lag : lags()) {
+      String changes =
+          graph.apply(
+              "Sub", graph.slice(values, 2, lag, steps), graph.slice(values, 2, 0, steps - lag));
+      String change = graph.apply("GlobalAveragePool", graph.apply("Abs", changes));
+      parts.add(graph.apply("Log", graph.apply("Add", change, graph.number(MIN_CHANGE))));
+    }
+    return graph.apply("Flatten", graph.concat(2, parts));
+  }
+}

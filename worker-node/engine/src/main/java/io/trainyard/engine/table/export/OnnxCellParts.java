@@ -1,0 +1,71 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.dataset.CellPart;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.data.table.cell.CellParts;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Does in a graph what {@link CellParts} does. ONNX can only ask whether a text matches a pattern,
+ * so a number is put together from the bits of its digits.
+ *
+ * @param cells the texts of one column, with gaps filled
+ */
+record OnnxCellParts(OnnxGraph graph, String cells) {
+  private static final String WRAPPING = "[ \\t\\r\\n\\x{A0}\"'\\[\\]{}]*";
+
+  /** The digits that have the bit 1, 2, 4 and 8. */
+  private static final List<String> BITS = List.of("[13579]", "[2367]", "[4-7]", "[89]");
+
+  /** A tensor for each part of a column. */
+  static List<String> of(OnnxGraph graph, CategoryInput column, String texts) {
+    if (column.parts().isEmpty()) {
+      return List.of();
+    }
+    String gaps = String.join("|", CategoryKeys.gaps(column));
+    String gap = graph.add("RegexFullMatch", List.of(texts), OnnxAttribute.of("pattern", gaps));
+    String filled = graph.apply("Where", gap, graph.texts(List.of(column.fill())), texts);
+    return column.parts().stream().map(new OnnxCellParts(graph, filled)::of).toList();
+  }
+
+  private String of(CellPart part) {
+    String text = Pattern.quote(part.text());
+    return switch (part.kind()) {
+      case ITEM -> matches("(.*[|;,])?" + WRAPPING + text + WRAPPING + "([|;,].*)?");
+      case LETTERS -> matches("\\PL*(\\pL+\\PL+){" + part.position() + "}" + text + "(\\PL.*)?");
+      case LEADING -> digitsMatch(part, "0*" + part.text().replace("x", "\\d"));
+      case NUMBER -> number(part);
+    };
+  }
+
+  private String number(CellPart part) {
+    List<String> terms = new ArrayList<>();
+    for (int place = 0, unit = 1; place < CellParts.MAX_DIGITS; place++, unit *= 10) {
+      for (int bit = 0; bit < BITS.size(); bit++) {
+        String set = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + place + "}");
+        terms.add(graph.apply("Mul", set, graph.number((float) (unit << bit))));
+      }
+    }
+    String value = graph.cast(graph.add("Sum", terms), TensorType.DOUBLE);
+    String centred = graph.apply("Sub", value, graph.doubles(part.mean()));
+    String scaled = graph.apply("Div", centred, graph.doubles(part.deviation()));
+    String usable = digitsMatch(part, "0*\\d{1," + CellParts.MAX_DIGITS + "}");
+    return graph.apply("Mul", graph.cast(scaled, TensorType.FLOAT), usable);
+  }
+
+  private String digitsMatch(CellPart part, String digits) {
+    return matches("\\D*(\\d+\\D+){" + part.position() + "}" + digits + "(\\D.*)?");
+  }
+
+  /** 1 or 0. */
+  private String matches(String pattern) {
+    return graph.cast(
+        graph.add("RegexFullMatch", List.of(cells), OnnxAttribute.of("pattern", "(?is)" + pattern)),
+        TensorType.FLOAT);
+  }
+}

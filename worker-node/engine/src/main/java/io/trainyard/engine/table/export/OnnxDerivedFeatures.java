@@ -1,0 +1,85 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.dataset.DerivedInput;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.data.table.DerivedValues;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.List;
+
+/**
+ * Does in a graph what {@link DerivedValues} does, for all numeric columns at once. The calendar
+ * follows Hinnant's civil_from_days, in which a year starts in March.
+ *
+ * @param values the cells, with dates in seconds
+ * @param usable false where a cell is a gap
+ */
+record OnnxDerivedFeatures(OnnxGraph graph, List<NumberInput> columns, String values, String usable) {
+  private static final long SECONDS_OF_HOUR = 60 * 60;
+  private static final long DAYS_OF_400_YEARS = 146_097;
+
+  /** The days of five months, after which their lengths repeat. */
+  private static final long DAYS_OF_5_MONTHS = 153;
+
+  /** A standardised number for each column, also for those that do not use it. */
+  String of(DerivedInput input) {
+    String value =
+        switch (input) {
+          case GAP -> graph.apply("Not", usable);
+          case HOUR -> with(hours(), "Mod", 24);
+          // The first day is a Wednesday.
+          case WEEKDAY -> with(with(with(days(), "Add", 2), "Mod", 7), "Add", 1);
+          case DAY -> dayOfMonth(dayOfYear());
+          case MONTH -> with(with(with(monthOf(dayOfYear()), "Add", 2), "Mod", 12), "Add", 1);
+        };
+    Feature scale = input.feature("");
+    String centred = both(graph.cast(value, TensorType.DOUBLE), "Sub", graph.doubles(scale.mean()));
+    return graph.cast(both(centred, "Div", graph.doubles(scale.deviation())), TensorType.FLOAT);
+  }
+
+  private String hours() {
+    String fills = graph.doubles(columns.stream().mapToDouble(NumberInput::fill).toArray());
+    String earliest = graph.doubles((double) DerivedValues.EARLIEST_SECONDS);
+    String filled = graph.apply("Where", usable, values, fills);
+    String latest = graph.doubles((double) DerivedValues.LATEST_SECONDS);
+    String limited = both(both(filled, "Max", earliest), "Min", latest);
+    return with(
+        graph.cast(both(limited, "Sub", earliest), TensorType.INT64), "Div", SECONDS_OF_HOUR);
+  }
+
+  private String days() {
+    return with(hours(), "Div", 24);
+  }
+
+  private String dayOfYear() {
+    String day = with(days(), "Mod", DAYS_OF_400_YEARS);
+    String leapDays =
+        both(
+            both(with(day, "Div", 1460), "Sub", with(day, "Div", 36_524)),
+            "Add",
+            with(day, "Div", DAYS_OF_400_YEARS - 1));
+    String year = with(both(day, "Sub", leapDays), "Div", 365);
+    String earlierLeapDays = both(with(year, "Div", 4), "Sub", with(year, "Div", 100));
+    return both(day, "Sub", both(with(year, "Mul", 365), "Add", earlierLeapDays));
+  }
+
+  /** 0 for March. */
+  private String monthOf(String dayOfYear) {
+    return with(with(with(dayOfYear, "Mul", 5), "Add", 2), "Div", DAYS_OF_5_MONTHS);
+  }
+
+  private String dayOfMonth(String dayOfYear) {
+    String first =
+        with(with(with(monthOf(dayOfYear), "Mul", DAYS_OF_5_MONTHS), "Add", 2), "Div", 5);
+    return with(both(dayOfYear, "Sub", first), "Add", 1);
+  }
+
+  private String with(String tensor, String operator, long number) {
+    return both(tensor, operator, graph.integers(number));
+  }
+
+  private String both(String left, String operator, String right) {
+    return graph.apply(operator, left, right);
+  }
+}

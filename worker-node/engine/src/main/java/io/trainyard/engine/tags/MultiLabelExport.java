@@ -1,0 +1,74 @@
+package io.trainyard.engine.tags;
+
+import io.trainyard.engine.export.LabelExport;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.PlattScaling;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The outputs of a model of tags: the name of each tag that is given, and all probabilities. */
+public record MultiLabelExport(List<String> labels, Calibration calibration) implements LabelExport {
+
+  @Override
+  public void addOutputs(OnnxGraph graph, String answers) {
+    String probabilities = calibration.tags() == null ? answers : calibrated(graph, answers);
+    String given =
+        graph.apply("GreaterOrEqual", probabilities, each(graph, PlattScaling::threshold));
+    String ones = graph.cast(given, TensorType.INT64);
+    String numbers = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
+    String names = graph.texts(Stream.concat(Stream.of(""), labels.stream()).toList());
+    String tags = graph.apply("Gather", names, graph.apply("Mul", ones, numbers));
+    graph.output("tags", tags, TensorType.STRING, List.of(labels.size()));
+    graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));
+  }
+
+  private String calibrated(OnnxGraph graph, String answers) {
+    String least = graph.number(PlattScaling.MIN_PROBABILITY);
+    String most = graph.number(1 - PlattScaling.MIN_PROBABILITY);
+    String has = graph.apply("Clip", answers, least, most);
+    String lacks = graph.apply("Sub", graph.number(1), has);
+    String odds = graph.apply("Log", graph.apply("Div", has, lacks));
+    String sloped = graph.apply("Mul", odds, each(graph, PlattScaling::slope));
+    return graph.apply("Sigmoid", graph.apply("Add", sloped, each(graph, PlattScaling::offset)));
+  }
+
+  private String each(OnnxGraph graph, Function<PlattScaling, Float> part) {
+    float[] values = new float[labels.size()];
+    for (int tag = 0; tag < values.length; tag++) {
+      values[tag] = part.apply(calibration.scaleOf(tag));
+    }
+    return graph.row(values);
+  }
+
+  @Override
+  public Templates templates() {
+    return Templates.beside(MultiLabelExport.class)
+        .with("printed", "the tags, joined by `|`,")
+        .with("contained", "the names and thresholds of the tags")
+        .with("variables", "tags, probabilities")
+        .with("classes", labels.size())
+        .with("least", PlattScaling.MIN_PROBABILITY)
+        .withList("labels", labels.stream().map(Templates::cell))
+        .withList("slopes", texts(PlattScaling::slope))
+        .withList("offsets", texts(PlattScaling::offset))
+        .withList("thresholds", texts(PlattScaling::threshold));
+  }
+
+  private Stream<String> texts(Function<PlattScaling, Float> part) {
+    return IntStream.range(0, labels.size())
+        .mapToObj(calibration::scaleOf)
+        .map(part)
+        .map(String::valueOf);
+  }
+
+  @Override
+  public boolean assessmentRevealsItems() {
+    return false;
+  }
+}

@@ -1,0 +1,182 @@
+package io.trainyard.engine.tags;
+
+import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.EnsemblePredictions;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.Evaluator;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.PlattScaling;
+import io.trainyard.engine.targets.Target;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
+
+/**
+ * Any number of tags. The answer is a probability for each, and the loss the sum of their binary
+ * cross-entropies.
+ *
+ * @param outputs the number of tags
+ */
+public record MultiLabelTarget(int outputs) implements Target {
+
+  /** As in DL4J. Keeps the loss finite. */
+  private static final double MIN_PROBABILITY = 1e-5;
+
+  /** Products of smaller errors would be subnormal numbers, which are slow. */
+  private static final float MIN_ERROR = 1e-12f;
+
+  /** The tags that a calibrated answer gives. */
+  public static PredictedTags prediction(
+      float[] probabilities, List<String> names, Calibration calibration) {
+    List<String> given = new ArrayList<>();
+    double ofAll = 1;
+    for (int tag = 0; tag < probabilities.length; tag++) {
+      boolean has = probabilities[tag] >= calibration.scaleOf(tag).threshold();
+      ofAll *= has ? probabilities[tag] : 1 - probabilities[tag];
+      if (has) {
+        given.add(names.get(tag));
+      }
+    }
+    return new PredictedTags(given, ofAll);
+  }
+
+  @Override
+  public ScoreMetric metric() {
+    return ScoreMetric.F1;
+  }
+
+  @Override
+  public double guessingLoss() {
+    return outputs * Math.log(2);
+  }
+
+  @Override
+  public OutputLayer.Builder outputLayer() {
+    return new OutputLayer.Builder(LossFunction.XENT)
+        .nOut(outputs)
+        .weightInit(WeightInit.XAVIER)
+        .activation(Activation.SIGMOID);
+  }
+
+  @Override
+  public void encode(Batch batch, float[] answers) {
+    for (int i = 0; i < batch.items() * outputs; i++) {
+      answers[i] = (float) batch.labels()[i];
+    }
+  }
+
+  @Override
+  public void activate(float[] sums, int from) {
+    for (int i = from; i < from + outputs; i++) {
+      sums[i] = (float) PlattScaling.probability(sums[i]);
+    }
+  }
+
+  @Override
+  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+    double loss = 0;
+    for (int tag = 0; tag < outputs; tag++) {
+      double has = batch.labels()[item * outputs + tag];
+      loss += loss(has, answer[tag]);
+      float error = answer[tag] - (float) has;
+      answer[tag] = Math.abs(error) < MIN_ERROR ? 0 : weight * error;
+    }
+    return weight * loss;
+  }
+
+  static double loss(double has, float probability) {
+    return -StrictMath.log(Math.max(has > 0 ? probability : 1 - probability, MIN_PROBABILITY));
+  }
+
+  @Override
+  public Score score(Batch batch, float[] answers) {
+    MultiLabelEvaluator evaluator = new MultiLabelEvaluator(outputs);
+    evaluator.count(batch, answers);
+    return evaluator.result().score();
+  }
+
+  @Override
+  public Evaluator newEvaluator() {
+    return new MultiLabelEvaluator(outputs);
+  }
+
+  @Override
+  public int classes() {
+    return 0;
+  }
+
+  /** The rarest tag of each item, because that is the one that a fold could miss. */
+  @Override
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    int[] counts = new int[outputs];
+    for (int item = 0; item < items; item++) {
+      own(labelOf.apply(item)).forEach(tag -> counts[tag]++);
+    }
+    Comparator<Integer> rarest = Comparator.comparingInt(tag -> counts[tag]);
+    return IntStream.range(0, items)
+        .map(item -> own(labelOf.apply(item)).boxed().min(rarest).orElse(outputs))
+        .toArray();
+  }
+
+  static IntStream own(double[] label) {
+    return IntStream.range(0, label.length).filter(tag -> label[tag] > 0);
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return false;
+  }
+
+  /** The test items of one network give the estimate, so they choose thresholds only if alone. */
+  @Override
+  public Calibration calibrate(List<HeldOutPrediction> heldOut) {
+    List<HeldOutPrediction> others =
+        heldOut.stream().filter(answer -> answer.split() != Split.TEST).toList();
+    return new Calibration(null, null, MultiLabelCalibrator.fit(others.isEmpty() ? heldOut : others));
+  }
+
+  @Override
+  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+    return new Calibration(null, null, MultiLabelCalibrator.fit(single));
+  }
+
+  @Override
+  public Scorer judge(List<String> names, Calibration calibration) {
+    return new MultiLabelScorer(names, calibration);
+  }
+
+  /** With the model's own thresholds. */
+  @Override
+  public EvaluationResult calibrated(
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
+    Scorer judge = judge(Collections.nCopies(outputs, ""), fitted);
+    List<ScoredPrediction> answers =
+        heldOut.stream()
+            .filter(answer -> answer.split() == Split.TEST)
+            .map(answer -> judge.judge(answer.position(), answer.label(), answer.answer()))
+            .toList();
+    return answers.isEmpty()
+        ? test
+        : new EvaluationResult(
+            test.items(),
+            judge.estimate(answers, answers.size()).score(),
+            test.loss(),
+            test.confusion(),
+            null,
+            null);
+  }
+}

@@ -1,0 +1,157 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.vectors.Vectors;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.factory.Nd4j;
+import org.nd4j.linalg.lossfunctions.ILossFunction;
+import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
+import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
+
+/**
+ * One of several classes. The answer is a probability for each, and the loss the cross-entropy.
+ *
+ * @param smoothing the share of a label that all classes get in training, but not in evaluations
+ */
+public record ClassificationTarget(int count, float smoothing) implements Target {
+  /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
+  private static final double MIN_PROBABILITY = 1e-10;
+
+  /**
+   * Smaller errors change nothing, and their products would be subnormal numbers, which are slow.
+   */
+  private static final float MIN_ERROR = 1e-12f;
+
+  public ClassificationTarget(int count) {
+    this(count, 0);
+  }
+
+  @Override
+  public int outputs() {
+    return count;
+  }
+
+  @Override
+  public ScoreMetric metric() {
+    return ScoreMetric.ACCURACY;
+  }
+
+  @Override
+  public double guessingLoss() {
+    return Math.log(count);
+  }
+
+  @Override
+  public OutputLayer.Builder outputLayer() {
+    return new OutputLayer.Builder(LossFunction.MCXENT)
+        .nOut(count)
+        .weightInit(WeightInit.XAVIER)
+        .activation(Activation.SOFTMAX);
+  }
+
+  @Override
+  public void encode(Batch batch, float[] answers) {
+    Arrays.fill(answers, 0, batch.items() * count, smoothing / count);
+    for (int item = 0; item < batch.items(); item++) {
+      answers[item * count + batch.classOf(item)] += 1 - smoothing;
+    }
+  }
+
+  /** The loss of the last layer if items count as much as their classes' weights say. */
+  public ILossFunction weightedLoss(float[] classWeights) {
+    return new LossMCXENT(Nd4j.createFromArray(classWeights));
+  }
+
+  /** StrictMath gives the same bits on every computer. */
+  @Override
+  public void activate(float[] sums, int from) {
+    float largest = sums[from + mostProbable(sums, from)];
+    float total = 0;
+    for (int i = from; i < from + count; i++) {
+      float below = sums[i] - largest;
+      // The call is slow, and with two classes, this saves every other one.
+      sums[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
+      total += sums[i];
+    }
+    for (int i = from; i < from + count; i++) {
+      sums[i] /= total;
+    }
+  }
+
+  @Override
+  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+    int actual = batch.classOf(item);
+    double loss = weight * (1 - smoothing) * loss(answer[actual]);
+    for (int i = 0; smoothing > 0 && i < count; i++) {
+      loss += weight * smoothing / count * loss(answer[i]);
+      answer[i] -= smoothing / count;
+    }
+    answer[actual] -= 1 - smoothing;
+    for (int i = 0; i < count; i++) {
+      answer[i] = Math.abs(answer[i]) < MIN_ERROR ? 0 : weight * answer[i];
+    }
+    return loss;
+  }
+
+  @Override
+  public Score score(Batch batch, float[] answers) {
+    int right = 0;
+    for (int item = 0; item < batch.items(); item++) {
+      right += mostProbable(answers, item * count) == batch.classOf(item) ? 1 : 0;
+    }
+    return metric().of((double) right / batch.items());
+  }
+
+  @Override
+  public Evaluator newEvaluator() {
+    return new ClassificationEvaluator(this);
+  }
+
+  @Override
+  public int classes() {
+    return count;
+  }
+
+  @Override
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    return IntStream.range(0, items).map(item -> (int) labelOf.apply(item)[0]).toArray();
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return false;
+  }
+
+  @Override
+  public Calibration calibrate(List<HeldOutPrediction> heldOut) {
+    return new Calibration(TemperatureFitter.fit(heldOut), null, null);
+  }
+
+  @Override
+  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+    return new Calibration(
+        TemperatureFitter.forMean(TemperatureFitter.fit(single), ensemble), null, null);
+  }
+
+  @Override
+  public Scorer judge(List<String> names, Calibration calibration) {
+    return new ClassificationScorer(names, calibration::apply);
+  }
+
+  /** The loss of an item whose actual class has this probability. */
+  static double loss(float probability) {
+    return -StrictMath.log(Math.max(probability, MIN_PROBABILITY));
+  }
+
+  int mostProbable(float[] answers, int from) {
+    return Vectors.argMax(answers, from, count);
+  }
+}

@@ -1,0 +1,50 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import java.util.List;
+
+/**
+ * How a number is learned: it decides whether answers are typical or expected values. Immutable.
+ */
+public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance {
+  /** An end of a range: the value of the answer plus a shift, times a factor. */
+  record IntervalBound(double shift, double factor) {}
+
+  /** Turns answers into values. */
+  NumberLabel.Targets targets();
+
+  /** The value that is learned in place of a true one: itself, unless it is an outlier. */
+  default double learned(double value) {
+    return Math.max(targets().lowest(), Math.min(targets().highest(), value));
+  }
+
+  /** A true value as {@link #loss} and {@link #gradient} take it. */
+  double encode(double value);
+
+  double loss(double answer, double encoded);
+
+  /** Of the loss, by the answer. */
+  double gradient(double answer, double encoded);
+
+  /** The shift with which these answers add up to their labels, as those are learned. */
+  double balancingShift(List<HeldOutPrediction> heldOut);
+
+  /** See {@link Target#guessingLoss}. */
+  double guessingLoss();
+
+  /** The smallest margin whose range holds a true value. */
+  double residual(double answer, double value);
+
+  /** The low end for a negative margin, the high end for a positive one. */
+  IntervalBound rangeEnd(double margin);
+
+  /**
+   * Of a predicted value from a true one, on a scale on which small and large values scatter alike.
+   */
+  double distance(double predicted, double value);
+
+  /** The nearest answer that a model can give. */
+  default double limited(double answer) {
+    return Math.max(targets().least(), Math.min(targets().most(), answer));
+  }
+}

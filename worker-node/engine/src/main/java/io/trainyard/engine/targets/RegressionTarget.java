@@ -1,0 +1,195 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.score.Sums;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.split.Groups;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
+
+/**
+ * A number. Its loss says on which scale the answer is.
+ *
+ * @param balanced whether one shift makes the held-out answers add up
+ */
+public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean balanced) implements Target {
+  /** Holds nine in ten normally distributed targets; for a network that was not validated. */
+  public static final double GUESSING_MARGIN = 1.645;
+
+  /** Nine in ten normally distributed errors are within so many times their mean size. */
+  private static final double MARGIN_OF_SPREAD = 2.06;
+
+  private static final double SMALLEST_SHARE = 0.9;
+
+  public RegressionTarget(NumberLabel label) {
+    this(label, new SquaredErrorLoss(label.targets()), false);
+  }
+
+  /** Takes a value of the hyperparameter answer. */
+  public static RegressionTarget of(NumberLabel label, String answer) {
+    boolean expected = answer.equals(Sums.EXPECTED);
+    return expected && TweedieDeviance.suits(label)
+        ? new RegressionTarget(label, TweedieDeviance.of(label), true)
+        : new RegressionTarget(label, new SquaredErrorLoss(label.targets()), expected);
+  }
+
+  @Override
+  public Optional<TweedieDeviance> deviance() {
+    return loss instanceof TweedieDeviance tweedie ? Optional.of(tweedie) : Optional.empty();
+  }
+
+  /** What the answers stand for, as {@link Sums#answer} says it. */
+  public String answer() {
+    if (deviance().isPresent()) {
+      return Sums.EXPECTED;
+    }
+    return TweedieDeviance.suits(label) ? Sums.TYPICAL : Sums.MEAN;
+  }
+
+  @Override
+  public int outputs() {
+    return 1;
+  }
+
+  @Override
+  public ScoreMetric metric() {
+    return ScoreMetric.ERROR;
+  }
+
+  @Override
+  public double guessingLoss() {
+    return loss.guessingLoss();
+  }
+
+  /** Without weights, the first answer is the mean, however large the inputs are. */
+  @Override
+  public OutputLayer.Builder outputLayer() {
+    return new OutputLayer.Builder(LossFunction.MSE)
+        .nOut(1)
+        .weightInit(WeightInit.ZERO)
+        .activation(Activation.IDENTITY);
+  }
+
+  @Override
+  public void encode(Batch batch, float[] answers) {
+    for (int item = 0; item < batch.items(); item++) {
+      answers[item] = target(batch, item);
+    }
+  }
+
+  @Override
+  public void activate(float[] sums, int from) {
+    // The sum is the answer.
+  }
+
+  @Override
+  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+    float encoded = target(batch, item);
+    double lost = loss.loss(answer[0], encoded);
+    answer[0] = (float) (weight * loss.gradient(answer[0], encoded));
+    return weight * lost;
+  }
+
+  @Override
+  public Score score(Batch batch, float[] answers) {
+    double sum = 0;
+    for (int item = 0; item < batch.items(); item++) {
+      sum += Math.abs(loss.targets().valueOf(answers[item]) - actual(batch, item));
+    }
+    return metric().of(sum / batch.items());
+  }
+
+  @Override
+  public Evaluator newEvaluator() {
+    return new RegressionEvaluator(this);
+  }
+
+  @Override
+  public int classes() {
+    return 0;
+  }
+
+  @Override
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    return Groups.ranks(
+        IntStream.range(0, items).mapToDouble(item -> labelOf.apply(item)[0]).toArray());
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return true;
+  }
+
+  @Override
+  public Calibration calibrate(List<HeldOutPrediction> heldOut) {
+    Double shift = balanced ? loss.balancingShift(heldOut) : null;
+    return new Calibration(
+        null,
+        evaluate(new Calibration(null, null, null, shift).apply(heldOut)).margin(),
+        null,
+        shift);
+  }
+
+  @Override
+  public EvaluationResult calibrated(
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
+    List<HeldOutPrediction> tested =
+        heldOut.stream().filter(item -> item.split() == Split.TEST).toList();
+    return fitted.shift() == null || tested.isEmpty() ? test : evaluate(fitted.apply(tested));
+  }
+
+  /**
+   * The squared error of one network is that of the mean plus their squared spread. That is exact
+   * only for averages, so the margin shrinks by a tenth at most.
+   */
+  @Override
+  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+    if (balanced) {
+      return calibrate(single);
+    }
+    double ofOne = Objects.requireNonNull(evaluate(single).margin());
+    double spread = MARGIN_OF_SPREAD * ensemble.spread();
+    double squared = ofOne * ofOne - spread * spread;
+    double least = SMALLEST_SHARE * ofOne;
+    return new Calibration(null, squared > Math.pow(least, 2) ? Math.sqrt(squared) : least, null);
+  }
+
+  @Override
+  public Scorer judge(List<String> names, Calibration calibration) {
+    return new RegressionScorer(this, calibration);
+  }
+
+  /**
+   * Turns an answer into the unit of the label.
+   *
+   * @param margin see {@link EvaluationResult#margin()}
+   */
+  public PredictedNumber prediction(float answer, double margin) {
+    return new PredictedNumber(
+        valueAt(answer, 0), valueAt(answer, -margin), valueAt(answer, margin));
+  }
+
+  private double valueAt(float answer, double margin) {
+    RegressionLoss.IntervalBound end = loss.rangeEnd(margin);
+    return end.factor() * loss.targets().valueOf(loss.limited(answer) + end.shift());
+  }
+
+  double actual(Batch batch, int item) {
+    return batch.labels()[item];
+  }
+
+  private float target(Batch batch, int item) {
+    return (float) loss.encode(actual(batch, item));
+  }
+}

@@ -1,0 +1,51 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import java.util.List;
+
+/** Learns the mean of the targets. If these are logarithms, that gives a typical value. */
+record SquaredErrorLoss(NumberLabel.Targets targets) implements RegressionLoss {
+  @Override
+  public double encode(double value) {
+    return targets.targetOf(value);
+  }
+
+  @Override
+  public double loss(double answer, double encoded) {
+    return (answer - encoded) * (answer - encoded);
+  }
+
+  @Override
+  public double gradient(double answer, double encoded) {
+    return 2 * (answer - encoded);
+  }
+
+  /** Only for targets that are no logarithms. */
+  @Override
+  public double balancingShift(List<HeldOutPrediction> heldOut) {
+    return heldOut.stream()
+        .mapToDouble(item -> encode(item.label()[0]) - limited(item.answer()[0]))
+        .average()
+        .orElse(0);
+  }
+
+  @Override
+  public double guessingLoss() {
+    return 1;
+  }
+
+  @Override
+  public double residual(double answer, double value) {
+    return Math.abs(answer - targets.answerFor(value));
+  }
+
+  @Override
+  public IntervalBound rangeEnd(double margin) {
+    return new IntervalBound(margin, 1);
+  }
+
+  @Override
+  public double distance(double predicted, double value) {
+    return residual(targets.answerFor(predicted), value);
+  }
+}

@@ -1,0 +1,46 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.data.item.Batch;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
+
+/** The trees that answer together with one network, which has the rest of the weight. */
+public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
+  public static final BlendedTrees NONE = new BlendedTrees(Map.of());
+
+  public BlendedTrees {
+    Map<TreeKind, TreeEnsemble> ordered = new EnumMap<>(TreeKind.class);
+    ordered.putAll(byKind);
+    byKind = Collections.unmodifiableMap(ordered);
+  }
+
+  public float networkWeight() {
+    float rest = 1;
+    for (TreeEnsemble trees : byKind.values()) {
+      rest -= trees.weight();
+    }
+    return Math.max(0, rest);
+  }
+
+  /** Turns the network's answers for a batch into the weighted mean with the trees, in place. */
+  public float[] mixInto(float[] answers, Batch batch) {
+    if (byKind.isEmpty()) {
+      return answers;
+    }
+    float ofNetwork = networkWeight();
+    for (int i = 0; i < answers.length; i++) {
+      answers[i] *= ofNetwork;
+    }
+    int inputs = batch.features().length / batch.capacity();
+    for (TreeEnsemble trees : byKind.values()) {
+      for (int item = 0; trees.weight() > 0 && item < batch.items(); item++) {
+        float[] answer = trees.answer(batch.features(), item * inputs);
+        for (int i = 0; i < answer.length; i++) {
+          answers[item * answer.length + i] += trees.weight() * answer[i];
+        }
+      }
+    }
+    return answers;
+  }
+}

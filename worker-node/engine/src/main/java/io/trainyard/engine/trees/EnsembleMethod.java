@@ -1,0 +1,26 @@
+package io.trainyard.engine.trees;
+
+import java.util.function.IntPredicate;
+
+/** What the trees of one {@link TreeKind} fit. For one thread. */
+sealed interface EnsembleMethod permits GradientBoosting, RandomForest {
+  /** The sums before the first tree. */
+  float[] start();
+
+  /** Whether the sums go through a softmax. */
+  boolean hasSoftmax();
+
+  /** Sets the gradients for the next tree, and returns the rows that it may use. */
+  IntPredicate prepareTree(GradientsAndHessians gradients);
+
+  /** The value of a leaf from the sums of its rows: a step of Newton's method. */
+  default double leaf(double gradient, double hessian, TreeHyperparameters.Growth growth) {
+    return -growth.rate() * gradient / (hessian + growth.l2());
+  }
+
+  /** Follows each tree, once its leaves have their values. */
+  default void add(TreeNode root, BinnedColumn[] columns) {}
+
+  /** The value of the second of two classes in a leaf. */
+  float mirror(float ofFirstClass);
+}

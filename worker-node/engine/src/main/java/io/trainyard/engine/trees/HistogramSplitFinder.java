@@ -1,0 +1,94 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.engine.trees.TreeNode.Split;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the split of a node that lowers the loss most, in its second-order approximation (Chen and
+ * Guestrin, 2016). Each column takes one pass over the rows into a histogram, and one over its
+ * bins. For one thread.
+ */
+final class HistogramSplitFinder {
+  /** Smaller gains are rounding errors. */
+  private static final double MIN_GAIN = 1e-6;
+
+  private final BinnedColumn[] columns;
+  private final GradientsAndHessians gradients;
+  private final TreeHyperparameters.Growth growth;
+  private final int stride;
+  private final double[] histogram;
+  private final double[] lower;
+  private double bestScore;
+
+  HistogramSplitFinder(BinnedColumn[] columns, GradientsAndHessians gradients, TreeHyperparameters.Growth growth) {
+    this.columns = columns;
+    this.gradients = gradients;
+    this.growth = growth;
+    this.stride = gradients.stride();
+    this.histogram = new double[growth.bins() * stride];
+    this.lower = new double[stride];
+  }
+
+  /** Null if no split of the first {@code count} candidate columns gains anything. */
+  @Nullable Split best(TreeNode node, int[] rows, int[] candidates, int count) {
+    bestScore = MIN_GAIN;
+    for (int i = 0; i < stride; i += 2) {
+      bestScore += score(node.sums[i], node.sums[i + 1]);
+    }
+    Split best = null;
+    for (int i = 0; i < count; i++) {
+      BinnedColumn column = columns[candidates[i]];
+      gradients.addByBin(rows, node.from, node.to, column, histogram);
+      int bin = betterBin(column.binCount(), node.sums);
+      best = bin < 0 ? best : new Split(candidates[i], bin);
+    }
+    return best;
+  }
+
+  /** Returns -1 if no split beats the best one. Leaves the histogram empty. */
+  private int betterBin(int bins, double[] all) {
+    Arrays.fill(lower, 0);
+    int better = -1;
+    for (int bin = 0, previous = -1; bin < bins; bin++) {
+      if (histogram[bin * stride + 1] != 0) {
+        if (previous >= 0 && isBest(all)) {
+          // In the middle of the bins that have no row of this node.
+          better = (previous + bin - 1) / 2;
+        }
+        moveToLower(bin * stride);
+        previous = bin;
+      }
+    }
+    return better;
+  }
+
+  private void moveToLower(int at) {
+    for (int i = 0; i < stride; i += 2) {
+      lower[i] += histogram[at + i];
+      lower[i + 1] += histogram[at + i + 1];
+      histogram[at + i] = 0;
+      histogram[at + i + 1] = 0;
+    }
+  }
+
+  private boolean isBest(double[] all) {
+    double score = 0;
+    double lowerWeight = 0;
+    double higherWeight = 0;
+    for (int i = 0; i < stride; i += 2) {
+      double higher = all[i + 1] - lower[i + 1];
+      score += score(lower[i], lower[i + 1]) + score(all[i] - lower[i], higher);
+      lowerWeight += lower[i + 1];
+      higherWeight += higher;
+    }
+    double least = growth.leastWeight() * stride / 2;
+    boolean best = score > bestScore && lowerWeight >= least && higherWeight >= least;
+    bestScore = best ? score : bestScore;
+    return best;
+  }
+
+  private double score(double gradient, double hessian) {
+    return gradient * gradient / (hessian + growth.l2());
+  }
+}

@@ -1,0 +1,87 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.data.item.Batch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the categories among the inputs: neighbours that are 0 or 1, of which no row has two. So it
+ * needs no description of the table, which the first datasets lack.
+ */
+final class OneHotDetector {
+  /** A tree can take a category with fewer values apart by itself. */
+  private static final int MIN_VALUES = 5;
+
+  /** A value of a category stays an input of its own if one row in so many has it. */
+  private static final int FREQUENT = 20;
+
+  private final List<BitSet> ones;
+  private final BitSet others = new BitSet();
+  private int rows;
+
+  /** The inputs from {@code first} to before {@code end}. */
+  record Category(int first, int end) {}
+
+  OneHotDetector(int inputs) {
+    this.ones = Stream.generate(BitSet::new).limit(inputs).toList();
+  }
+
+  void add(Batch batch, int item) {
+    float[] numbers = batch.features();
+    for (int input = 0; input < ones.size(); input++) {
+      float number = numbers[item * ones.size() + input];
+      if (number == 1) {
+        ones.get(input).set(rows);
+      } else if (number != 0) {
+        others.set(input);
+      }
+    }
+    rows++;
+  }
+
+  List<Category> categories() {
+    List<Category> found = new ArrayList<>();
+    for (int first = 0; first < ones.size(); ) {
+      int end = endOfCategory(first);
+      if (end - first >= MIN_VALUES) {
+        found.add(new Category(first, end));
+      }
+      first = Math.max(end, first + 1);
+    }
+    return found;
+  }
+
+  private int endOfCategory(int first) {
+    BitSet taken = new BitSet();
+    int end = first;
+    while (end < ones.size() && !others.get(end) && !taken.intersects(ones.get(end))) {
+      taken.or(ones.get(end++));
+    }
+    return end;
+  }
+
+  /** The inputs that trees get as they are: all but the rare values of categories. */
+  int[] plainInputs() {
+    BitSet rare = new BitSet();
+    categories().stream()
+        .flatMapToInt(category -> IntStream.range(category.first(), category.end()))
+        .filter(input -> ones.get(input).cardinality() * FREQUENT < rows)
+        .forEach(rare::set);
+    return IntStream.range(0, ones.size()).filter(input -> !rare.get(input)).toArray();
+  }
+
+  /** The value of each of the first rows, from 0; -1 if it has none. */
+  int[] valuesOf(Category category, int firstRows) {
+    int[] values = new int[firstRows];
+    Arrays.fill(values, -1);
+    for (int input = category.first(); input < category.end(); input++) {
+      int value = input - category.first();
+      ones.get(input).stream().filter(row -> row < firstRows).forEach(row -> values[row] = value);
+    }
+    return values;
+  }
+}

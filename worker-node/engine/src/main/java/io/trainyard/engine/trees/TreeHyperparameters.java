@@ -1,0 +1,96 @@
+package io.trainyard.engine.trees;
+
+/**
+ * How many trees grow, and how. Work and size are bounded for all folds together, and never depend
+ * on measured time. docs/decisions/0032-trees.md has the reasons for the values.
+ */
+record TreeHyperparameters(int rows, int width, int outputs, int folds) {
+  private static final int FOREST_TREES = 40;
+  private static final int MIN_ROUNDS = 50;
+  private static final int USUAL_ROUNDS = 300;
+  private static final int MAX_ROUNDS = 1000;
+  private static final int ROWS_OF_ROUND = 10;
+  private static final int MIN_COLUMNS = 3;
+  private static final double RATE = 0.06;
+  private static final double HIGHEST_RATE = 0.3;
+
+  /** Cells times outputs times rounds that one core boosts in about half a minute. */
+  private static final double MAX_WORK = 4e9;
+
+  /** 4 MB for each kind. */
+  private static final int MAX_NUMBERS = 1_000_000;
+
+  /**
+   * How each tree grows.
+   *
+   * @param rate multiplies the values of the leaves
+   * @param columns among how many random ones each branch chooses
+   * @param l2 is added to the hessian of a leaf, which shrinks the values of small ones
+   * @param leastWeight of a leaf: the sum of its hessians, in the mean of the outputs
+   */
+  record Growth(
+      double rate,
+      int mostDepth,
+      int mostLeaves,
+      double shareOfRows,
+      int columns,
+      int bins,
+      double l2,
+      double leastWeight) {}
+
+  /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
+  static int mostCells(int outputs, int folds) {
+    double affordable = 4 * MAX_WORK / folds / outputs / (MIN_ROUNDS + FOREST_TREES);
+    return (int) Math.min(8_000_000, affordable);
+  }
+
+  int trees(TreeKind kind) {
+    double affordable = MAX_WORK / folds / rows / width / outputs;
+    return switch (kind) {
+      case BOOSTED -> (int) Math.max(MIN_ROUNDS, Math.min(wantedRounds(), affordable));
+      case FOREST -> FOREST_TREES;
+    };
+  }
+
+  private int wantedRounds() {
+    return Math.max(USUAL_ROUNDS, Math.min(MAX_ROUNDS, rows / ROWS_OF_ROUND));
+  }
+
+  Growth of(TreeKind kind, double leastLeaf) {
+    int ofLeaf = 1 + outputs + TreeEnsemble.BRANCH_LENGTH;
+    int leaves = Math.max(8, MAX_NUMBERS / folds / trees(kind) / ofLeaf);
+    return switch (kind) {
+      case BOOSTED ->
+          new Growth(
+              Math.min(HIGHEST_RATE, RATE * wantedRounds() / trees(kind)),
+              /* mostDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
+              leaves,
+              /* shareOfRows= */ 0.7,
+              columns(0.25),
+              bins(kind),
+              /* l2= */ 3,
+              /* leastWeight= */ outputs > 1 ? 0.3 : leastLeaf);
+      case FOREST ->
+          new Growth(
+              1.0 / FOREST_TREES,
+              /* mostDepth= */ 14,
+              leaves,
+              /* shareOfRows= */ 0.8,
+              columns(0.5),
+              bins(kind),
+              /* l2= */ 0.001,
+              /* leastWeight= */ leastLeaf);
+    };
+  }
+
+  /** Wide tables and many classes get coarser histograms. */
+  private int bins(TreeKind kind) {
+    int wanted = kind == TreeKind.BOOSTED && rows >= 2000 ? 256 : 64;
+    return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
+  }
+
+  /** With too few columns to choose among, a branch splits on noise. */
+  private int columns(double share) {
+    return Math.max(MIN_COLUMNS, (int) (share * width));
+  }
+}
