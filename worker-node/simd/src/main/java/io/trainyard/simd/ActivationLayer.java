@@ -12,20 +12,20 @@ final class ActivationLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return numbers;
   }
 
   @Override
-  public long heapNumbers(int items) {
+  public long heapFloats(int items) {
     return (long) items * numbers;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    slopes.reserve(pass.items(), numbers);
+    slopes.reserve(pass.batchSize(), numbers);
     pass.forEachItem(
-        4L * numbers, item -> activation.apply(input.row(item), slopes.row(item), numbers));
+        4L * numbers, item -> activation.forward(input.row(item), slopes.row(item), numbers));
     return input;
   }
 

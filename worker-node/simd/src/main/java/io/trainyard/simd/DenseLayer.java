@@ -3,8 +3,8 @@ package io.trainyard.simd;
 import static io.trainyard.simd.Splitter.PRODUCTS_PER_COPY;
 import static io.trainyard.simd.VectorWidth.LANES;
 
-import io.trainyard.simd.tile.LeftFactor;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
+import io.trainyard.simd.tile.LeftOperand;
 import java.util.Arrays;
 
 /**
@@ -29,7 +29,7 @@ final class DenseLayer implements Layer {
   private final Matrix byUnit = new Matrix();
   private final Matrix output = new Matrix();
   private final Matrix inputError = new Matrix();
-  private final Panels packedInput = new Panels();
+  private final MatMul packedInput = new MatMul();
   private final SparseInput sparseInput;
   private boolean skipsZeros;
   private Matrix input = new Matrix();
@@ -48,24 +48,24 @@ final class DenseLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return units;
   }
 
   @Override
-  public int parameters() {
+  public int parameterCount() {
     return (inputs + 1) * units;
   }
 
   @Override
-  public long heapNumbers(int items) {
+  public long heapFloats(int items) {
     return items * (inputs + 2L * units + BLOCK_INPUTS)
         + 2L * BLOCK_INPUTS * BLOCK_UNITS
         + sparseInput.heapNumbers(items);
   }
 
   @Override
-  public long extraHeapNumbers(int items) {
+  public long extraHeapFloats(int items) {
     return sparseInput.paddingNumbers(items);
   }
 
@@ -76,10 +76,10 @@ final class DenseLayer implements Layer {
   @Override
   public Matrix forward(Matrix in, Pass pass) {
     input = in;
-    int items = pass.items();
+    int items = pass.batchSize();
     parameters.read(inputs * units, biases, 0, units);
     output.reserve(items, Matrix.roundUp(units, SparsePanel.WIDTH));
-    skipsZeros = sparseInput.take(in, pass);
+    skipsZeros = sparseInput.tryLoad(in, pass);
     if (skipsZeros) {
       sparseInput.forward(biases, lowest(), output, pass);
       return output;
@@ -123,15 +123,15 @@ final class DenseLayer implements Layer {
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int items = pass.items();
+    int items = pass.batchSize();
     Arrays.fill(biases, 0);
     splitUnits(pass, 6L * items, (first, end) -> takeError(error, first, end, pass));
-    gradient.accept(parameters.first() + inputs * units, biases, 0, units, false);
-    inputError.reserve(parameters.ofFirstLayer() ? 0 : items, inputs);
-    if (!parameters.ofFirstLayer()) {
+    gradient.accept(parameters.offset() + inputs * units, biases, 0, units, false);
+    inputError.reserve(parameters.isFirstLayer() ? 0 : items, inputs);
+    if (!parameters.isFirstLayer()) {
       long cost = (long) units * (2 + items / PRODUCTS_PER_COPY);
       pass.splitter()
-          .split(inputs, Tile.WIDTH, cost, (first, end) -> passError(error, first, end, items));
+          .split(inputs, GemmTile.WIDTH, cost, (first, end) -> passError(error, first, end, items));
     }
     if (skipsZeros) {
       sparseInput.passGradient(error, pass, gradient);
@@ -145,17 +145,17 @@ final class DenseLayer implements Layer {
     for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
       Columns columns = columnsFrom(from);
       packedInput.pack(
-          pass.select(input).from(0, from), pass.items(), columns.count, pass.splitter());
+          pass.select(input).from(0, from), pass.batchSize(), columns.count, pass.splitter());
       splitUnits(
           pass,
-          (long) columns.count * (4 + pass.items() / PRODUCTS_PER_COPY),
+          (long) columns.count * (4 + pass.batchSize() / PRODUCTS_PER_COPY),
           (first, end) -> passGradient(first, end, columns, gradient));
     }
   }
 
   /** Computes the error of the sums of some units, and the gradient of their biases. */
   private void takeError(Matrix error, int first, int end, Pass pass) {
-    int items = pass.items();
+    int items = pass.batchSize();
     for (int item = 0; item < items; item++) {
       if (relu) {
         Elementwise.reluError(output.row(pass.forwardRow(item)), error.row(item), first, end);
@@ -169,7 +169,7 @@ final class DenseLayer implements Layer {
 
   /** Computes the error of some inputs. */
   private void passError(Matrix error, int first, int end, int items) {
-    Panels weights = Workspace.ofThread().panels;
+    MatMul weights = Workspace.ofThread().panels;
     for (int from = first; from < end; from += BLOCK_INPUTS) {
       Columns columns = new Columns(from, Math.min(BLOCK_INPUTS, end - from));
       for (int unit = 0; unit < units; unit += BLOCK_UNITS) {
@@ -186,17 +186,20 @@ final class DenseLayer implements Layer {
       Matrix block = Workspace.ofThread().block.reserve(count, columns.count);
       packedInput.multiply(byUnit.from(unit, 0), count, block.whole(), false);
       for (int row = 0; row < count; row++) {
-        int weight = parameters.first() + (unit + row) * inputs + columns.first;
+        int weight = parameters.offset() + (unit + row) * inputs + columns.first;
         gradient.accept(weight, block.row(row), 0, columns.count, true);
       }
     }
   }
 
-  private LeftFactor weightsFrom(int weight) {
+  private LeftOperand weightsFrom(int weight) {
     return (firstRow, rows, firstColumn, columns, packed) -> {
       for (int row = 0; row < rows; row++) {
         parameters.read(
-            weight + (firstRow + row) * inputs + firstColumn, packed, row * Tile.DEPTH, columns);
+            weight + (firstRow + row) * inputs + firstColumn,
+            packed,
+            row * GemmTile.DEPTH,
+            columns);
       }
     };
   }

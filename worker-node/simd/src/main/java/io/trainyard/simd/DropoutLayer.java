@@ -23,18 +23,18 @@ final class DropoutLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return numbers;
   }
 
   @Override
-  public long heapNumbers(int items) {
+  public long heapFloats(int items) {
     return (long) items * numbers;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    return pass.learning() ? drop(input, output.reserve(pass.items(), numbers), pass) : input;
+    return pass.training() ? drop(input, output.reserve(pass.batchSize(), numbers), pass) : input;
   }
 
   @Override

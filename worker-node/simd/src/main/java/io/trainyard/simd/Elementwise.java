@@ -22,7 +22,7 @@ public final class Elementwise {
     }
   }
 
-  public static void addMultiple(float factor, float[] source, float[] sum, int length) {
+  public static void addScaled(float factor, float[] source, float[] sum, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i).mul(factor);
       FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);
@@ -75,7 +75,7 @@ public final class Elementwise {
    * Sets numbers that are closer to zero than a limit to zero. What shrinks from step to step would
    * otherwise become subnormal, with which processors compute a hundred times more slowly.
    */
-  static void flush(float[] values, int length, float limit) {
+  static void flushToZero(float[] values, int length, float limit) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, values, i);
       value.blend(0f, value.abs().lt(limit)).intoArray(values, i);
@@ -87,7 +87,7 @@ public final class Elementwise {
   }
 
   /** 1 / (1 + exp(-x)). */
-  static void logistic(float[] source, float[] destination, int from, int to) {
+  static void sigmoid(float[] source, float[] destination, int from, int to) {
     scaledTanh(source, destination, from, to, 0.5f, 0.5f);
   }
 

@@ -6,20 +6,20 @@ import org.jspecify.annotations.Nullable;
 /** One step of a {@link SimdNetwork}. Each row of its matrices is an item. Not thread-safe. */
 public interface Layer {
   /** The numbers in the output of an item. */
-  int outputs();
+  int outputSize();
 
-  default int parameters() {
+  default int parameterCount() {
     return 0;
   }
 
   /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
-  long heapNumbers(int items);
+  long heapFloats(int items);
 
   /**
    * What it may keep beyond that, for many threads or as padding. The size of a slice does not
    * depend on it.
    */
-  default long extraHeapNumbers(int items) {
+  default long extraHeapFloats(int items) {
     return 0;
   }
 
@@ -47,34 +47,34 @@ public interface Layer {
   @SuppressWarnings("ArrayRecordComponent")
   record Pass(
       int firstItem,
-      int items,
-      boolean learning,
+      int batchSize,
+      boolean training,
       long seed,
       Splitter splitter,
-      int @Nullable [] sample) {
+      int @Nullable [] sampledRows) {
 
-    public Pass(int firstItem, int items, boolean learning, long seed, Splitter splitter) {
-      this(firstItem, items, learning, seed, splitter, null);
+    public Pass(int firstItem, int batchSize, boolean training, long seed, Splitter splitter) {
+      this(firstItem, batchSize, training, seed, splitter, null);
     }
 
     /** The backward pass of some items of this forward pass. */
-    Pass only(int[] rows) {
-      return new Pass(firstItem, rows.length, learning, seed, splitter, rows);
+    Pass subset(int[] rows) {
+      return new Pass(firstItem, rows.length, training, seed, splitter, rows);
     }
 
     /** The row that an item had in the forward pass. */
     public int forwardRow(int item) {
-      return sample == null ? item : sample[item];
+      return sampledRows == null ? item : sampledRows[item];
     }
 
     /** The live rows of this pass's items in a matrix of the forward pass. */
     Matrix select(Matrix ofForward) {
-      return sample == null ? ofForward : ofForward.select(sample);
+      return sampledRows == null ? ofForward : ofForward.select(sampledRows);
     }
 
     /** Spreads work on single items over the threads; see {@link Splitter} for the cost. */
     void forEachItem(long costEach, IntConsumer item) {
-      splitter.forEachRow(items, costEach, item);
+      splitter.forEachRow(batchSize, costEach, item);
     }
   }
 }

@@ -39,7 +39,7 @@ final class LstmCell {
    */
   void forward(float[] gates, float[] before, float[] state, float[] output) {
     Elementwise.tanh(gates, gates, 0, width);
-    Elementwise.logistic(gates, gates, width, GATES * width);
+    Elementwise.sigmoid(gates, gates, width, GATES * width);
     for (int i = 0; i < width; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
       FloatVector forget = FloatVector.fromArray(FLOATS, gates, width + i);
@@ -63,8 +63,8 @@ final class LstmCell {
    */
   void backward(
       float[] gates, float[] before, float[] state, float[] outputError, float[] stateError) {
-    Elementwise.flush(outputError, width, SMALLEST_ERROR);
-    Elementwise.flush(stateError, width, SMALLEST_ERROR);
+    Elementwise.flushToZero(outputError, width, SMALLEST_ERROR);
+    Elementwise.flushToZero(stateError, width, SMALLEST_ERROR);
     Elementwise.tanh(state, squashed, 0, width);
     backThroughOutput(gates, outputError, stateError);
     backThroughState(gates, before, stateError);

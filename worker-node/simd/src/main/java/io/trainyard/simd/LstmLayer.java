@@ -1,6 +1,6 @@
 package io.trainyard.simd;
 
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class LstmLayer implements Layer {
   /** With fewer items, a core waits for the weights. */
-  private static final int ITEM_STEP = 2 * Tile.HEIGHT;
+  private static final int ITEM_STEP = 2 * GemmTile.HEIGHT;
 
   private final LayerParameters parameters;
   private final Shape shape;
@@ -48,28 +48,28 @@ final class LstmLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return shape.lastOnly ? shape.units : shape.units * shape.steps;
   }
 
   @Override
-  public int parameters() {
+  public int parameterCount() {
     return LstmCell.GATES * shape.units * weights.sources();
   }
 
   @Override
-  public long heapNumbers(int items) {
+  public long heapFloats(int items) {
     // Each of the three rows of a step and item is padded, and has the header of an array.
     long ofStep = 2L * weights.sources() + weights.sums() + shape.units + 3 * 40;
-    return items * ofStep * (shape.steps + 2) + 4L * parameters();
+    return items * ofStep * (shape.steps + 2) + 4L * parameterCount();
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    int items = pass.items();
+    int items = pass.batchSize();
     weights.startForward(pass.splitter());
     latest.clear(items, shape.units);
-    output.reserve(items, outputs());
+    output.reserve(items, outputSize());
     reserveHistory(pass);
     splitItems(pass, (from, to) -> goForward(input, from, to, pass));
     return shape.lastOnly ? latest : output;
@@ -78,7 +78,7 @@ final class LstmLayer implements Layer {
   private void goForward(Matrix input, int from, int to, Pass pass) {
     LstmCell cell = new LstmCell(shape.units);
     for (int t = 0; t < shape.steps; t++) {
-      Step step = history.get(pass.learning() ? t : 0);
+      Step step = history.get(pass.training() ? t : 0);
       for (int item = from; item < to; item++) {
         gatherSources(latest.row(item), input.row(item), t, step.sources.row(item));
       }
@@ -98,11 +98,11 @@ final class LstmLayer implements Layer {
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int items = pass.items();
+    int items = pass.batchSize();
     weights.startBackward(pass.splitter());
     sourceErrors.clear(items, weights.sources());
     stateErrors.clear(items, shape.units);
-    inputError.reserve(parameters.ofFirstLayer() ? 0 : items, shape.inputs * shape.steps);
+    inputError.reserve(parameters.isFirstLayer() ? 0 : items, shape.inputs * shape.steps);
     List<Step> steps = history.stream().map(step -> step.of(pass)).toList();
     splitItems(pass, (from, to) -> goBack(error, steps, from, to, pass));
     weights.passGradient(steps, pass, gradient);
@@ -122,36 +122,36 @@ final class LstmLayer implements Layer {
             sourceErrors.row(item),
             stateErrors.row(item));
       }
-      if (t > 0 || !parameters.ofFirstLayer()) {
+      if (t > 0 || !parameters.isFirstLayer()) {
         weights.computeErrors(step.gates.from(from, 0), to - from, sourceErrors.from(from, 0));
       }
-      for (int item = from; !parameters.ofFirstLayer() && item < to; item++) {
+      for (int item = from; !parameters.isFirstLayer() && item < to; item++) {
         scatter(sourceErrors.row(item), shape.units, shape.inputs, inputError.row(item), t);
       }
     }
   }
 
   private void splitItems(Pass pass, Splitter.Range range) {
-    long cost = (long) shape.steps * parameters() / Splitter.PRODUCTS_PER_COPY;
-    pass.splitter().split(pass.items(), ITEM_STEP, cost, range);
+    long cost = (long) shape.steps * parameterCount() / Splitter.PRODUCTS_PER_COPY;
+    pass.splitter().split(pass.batchSize(), ITEM_STEP, cost, range);
   }
 
   private void reserveHistory(Pass pass) {
-    for (int t = 0; t < (pass.learning() ? shape.steps : 1); t++) {
+    for (int t = 0; t < (pass.training() ? shape.steps : 1); t++) {
       if (t == history.size()) {
         history.add(new Step(new Matrix(), new Matrix(), new Matrix()));
       }
       Step step = history.get(t);
-      step.sources.reserve(pass.items(), weights.sources());
-      step.gates.reserve(pass.items(), weights.sums());
-      step.state.reserve(pass.items(), shape.units);
+      step.sources.reserve(pass.batchSize(), weights.sources());
+      step.gates.reserve(pass.batchSize(), weights.sums());
+      step.state.reserve(pass.batchSize(), shape.units);
     }
   }
 
   private float[] stateBefore(int t, int item, Pass pass) {
     return t == 0
         ? zeros
-        : history.get(pass.learning() ? t - 1 : 0).state.row(pass.forwardRow(item));
+        : history.get(pass.training() ? t - 1 : 0).state.row(pass.forwardRow(item));
   }
 
   private void gatherSources(float[] before, float[] sequence, int t, float[] sources) {

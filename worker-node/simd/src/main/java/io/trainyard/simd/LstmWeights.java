@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.LstmCell.GATES;
 
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
 import java.util.List;
 
 /**
@@ -17,8 +17,8 @@ final class LstmWeights {
   private final int units;
   private final int gateWidth;
   private final Matrix byGate = new Matrix();
-  private final Panels forward = new Panels();
-  private final Panels backward = new Panels();
+  private final MatMul forward = new MatMul();
+  private final MatMul backward = new MatMul();
 
   LstmWeights(LayerParameters parameters, int inputs, int units, int gateWidth) {
     this.parameters = parameters;
@@ -49,7 +49,7 @@ final class LstmWeights {
   }
 
   void startBackward(Splitter splitter) {
-    int withError = parameters.ofFirstLayer() ? units : units + inputs;
+    int withError = parameters.isFirstLayer() ? units : units + inputs;
     backward.pack(byGate.whole(), sums(), withError, splitter);
   }
 
@@ -59,17 +59,17 @@ final class LstmWeights {
 
   /** Each thread adds up all steps and items for some of the sums. */
   void passGradient(List<LstmLayer.Step> steps, Layer.Pass pass, GradientReceiver receiver) {
-    long cost = (long) steps.size() * pass.items() * sources() / Splitter.PRODUCTS_PER_COPY;
+    long cost = (long) steps.size() * pass.batchSize() * sources() / Splitter.PRODUCTS_PER_COPY;
     GradientReceiver ofLayer =
         (parameter, row, from, length, weights) ->
-            receiver.accept(parameters.first() + parameter, row, from, length, weights);
+            receiver.accept(parameters.offset() + parameter, row, from, length, weights);
     pass.splitter()
         .split(
             sums(),
-            Math.max(32, Tile.WIDTH),
+            Math.max(32, GemmTile.WIDTH),
             cost,
             (from, to) -> {
-              Matrix gradient = gradientOf(from, to - from, steps, pass.items());
+              Matrix gradient = gradientOf(from, to - from, steps, pass.batchSize());
               for (int sum = from; sum < to; sum++) {
                 visitPieces(sum, gradient.row(sum - from), ofLayer);
               }

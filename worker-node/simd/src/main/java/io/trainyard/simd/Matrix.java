@@ -2,17 +2,17 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.INDEX;
 
-import io.trainyard.simd.tile.LeftFactor;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
+import io.trainyard.simd.tile.LeftOperand;
 import java.util.Arrays;
 
 /**
  * Rows of numbers that grow on demand. Each row is an array of its own, for which the JVM omits
- * more bounds checks. Rows and columns are padded to whole {@link Tile}s; the padding may hold any
- * numbers and never reaches a result. Not thread-safe.
+ * more bounds checks. Rows and columns are padded to whole {@link GemmTile}s; the padding may hold
+ * any numbers and never reaches a result. Not thread-safe.
  */
 public final class Matrix {
-  private static final int PADDING = Math.max(32, Tile.NARROW);
+  private static final int PADDING = Math.max(32, GemmTile.NARROW);
   private static final int TRANSPOSED_AT_ONCE = 8;
 
   private float[][] rows = new float[0][];
@@ -23,7 +23,7 @@ public final class Matrix {
   public Matrix reserve(int height, int columns) {
     if (height > rows.length || columns > width) {
       width = Math.max(width, roundUp(columns, PADDING));
-      rows = new float[Math.max(rows.length, roundUp(height, Tile.HEIGHT))][width];
+      rows = new float[Math.max(rows.length, roundUp(height, GemmTile.HEIGHT))][width];
       spareRow = new float[width];
     }
     return this;
@@ -52,7 +52,7 @@ public final class Matrix {
     Matrix view = new Matrix();
     view.width = width;
     view.spareRow = spareRow;
-    view.rows = new float[roundUp(indices.length, Tile.HEIGHT)][];
+    view.rows = new float[roundUp(indices.length, GemmTile.HEIGHT)][];
     for (int row = 0; row < view.rows.length; row++) {
       view.rows[row] = row < indices.length ? rows[indices[row]] : spareRow;
     }
@@ -105,7 +105,7 @@ public final class Matrix {
   }
 
   /** The upper left corner of a part of a matrix. */
-  public record Block(Matrix matrix, int firstRow, int column) implements LeftFactor {
+  public record Block(Matrix matrix, int firstRow, int column) implements LeftOperand {
     @Override
     public void pack(int first, int rows, int firstColumn, int columns, float[] packed) {
       for (int row = 0; row < rows; row++) {
@@ -113,7 +113,7 @@ public final class Matrix {
             matrix.rows[firstRow + first + row],
             column + firstColumn,
             packed,
-            row * Tile.DEPTH,
+            row * GemmTile.DEPTH,
             columns);
       }
     }

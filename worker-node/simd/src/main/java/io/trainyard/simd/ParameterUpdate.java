@@ -2,11 +2,11 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.LANES;
 
+import io.trainyard.simd.optimizer.GroupUpdate;
+import io.trainyard.simd.optimizer.GroupUpdate.Numbers;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.optimizer.OptimizerStep.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
-import io.trainyard.simd.optimizer.UpdateFormula;
-import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +24,8 @@ public final class ParameterUpdate implements GradientReceiver {
   private final boolean inHeap;
   private final boolean hasSquares;
   private final Group[] groups;
-  private final UpdateFormula[] ofWeights;
-  private final UpdateFormula[] ofBiases;
+  private final GroupUpdate[] ofWeights;
+  private final GroupUpdate[] ofBiases;
 
   public ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
     this.parameters = parameters;
@@ -33,8 +33,8 @@ public final class ParameterUpdate implements GradientReceiver {
     this.inHeap = isWholeArray(parameters) && isWholeArray(state);
     this.hasSquares = step.rule() instanceof Adam;
     this.groups = step.groups().toArray(Group[]::new);
-    this.ofWeights = UpdateFormula.of(step, items, true);
-    this.ofBiases = UpdateFormula.of(step, items, false);
+    this.ofWeights = GroupUpdate.of(step, items, true);
+    this.ofBiases = GroupUpdate.of(step, items, false);
   }
 
   /** The start of the values, or of one moment, of consecutive parameters. */
@@ -63,7 +63,7 @@ public final class ParameterUpdate implements GradientReceiver {
     while (groups[group].end() <= parameter) {
       group++;
     }
-    UpdateFormula formula = weights ? ofWeights[group] : ofBiases[group];
+    GroupUpdate formula = weights ? ofWeights[group] : ofBiases[group];
     // Adam's state has, group after group, all means of a group and then all its squares.
     int mean = hasSquares ? groups[group].first() + parameter : parameter;
     int square = groups[group].end() + parameter;
@@ -83,7 +83,7 @@ public final class ParameterUpdate implements GradientReceiver {
     }
   }
 
-  private void updateCopy(UpdateFormula formula, int value, int mean, int square, int length) {
+  private void updateCopy(GroupUpdate formula, int value, int mean, int square, int length) {
     Workspace workspace = Workspace.ofThread();
     Numbers copy = workspace.updated;
     parameters.get(value, copy.values(), 0, length);

@@ -14,19 +14,19 @@ final class RepeatLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return inputs * copies;
   }
 
   @Override
-  public long heapNumbers(int items) {
-    return (long) items * outputs();
+  public long heapFloats(int items) {
+    return (long) items * outputSize();
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    output.reserve(pass.items(), outputs());
-    for (int item = 0; item < pass.items(); item++) {
+    output.reserve(pass.batchSize(), outputSize());
+    for (int item = 0; item < pass.batchSize(); item++) {
       float[] source = input.row(item);
       float[] repeated = output.row(item);
       for (int i = 0; i < inputs; i++) {

@@ -31,17 +31,17 @@ final class ScaleLayer implements Layer {
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return numbers;
   }
 
   @Override
-  public int parameters() {
+  public int parameterCount() {
     return 2 * numbers;
   }
 
   @Override
-  public long heapNumbers(int items) {
+  public long heapFloats(int items) {
     return (items + 4L) * numbers;
   }
 
@@ -50,7 +50,7 @@ final class ScaleLayer implements Layer {
     input = in;
     parameters.read(0, weights, 0, numbers);
     parameters.read(numbers, biases, 0, numbers);
-    output.reserve(pass.items(), numbers);
+    output.reserve(pass.batchSize(), numbers);
     pass.forEachItem(
         2L * numbers,
         item -> Elementwise.multiplyAdd(in.row(item), weights, biases, output.row(item), numbers));
@@ -61,15 +61,15 @@ final class ScaleLayer implements Layer {
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     Arrays.fill(weightGradient, 0);
     Arrays.fill(biasGradient, 0);
-    for (int item = 0; item < pass.items(); item++) {
+    for (int item = 0; item < pass.batchSize(); item++) {
       float[] ofItem = error.row(item);
       Elementwise.multiplyAdd(
           input.row(pass.forwardRow(item)), ofItem, weightGradient, weightGradient, numbers);
       Elementwise.add(ofItem, biasGradient, 0, numbers);
       Elementwise.multiply(weights, ofItem, numbers);
     }
-    gradient.accept(parameters.first(), weightGradient, 0, numbers, decays);
-    gradient.accept(parameters.first() + numbers, biasGradient, 0, numbers, false);
+    gradient.accept(parameters.offset(), weightGradient, 0, numbers, decays);
+    gradient.accept(parameters.offset() + numbers, biasGradient, 0, numbers, false);
     return error;
   }
 }

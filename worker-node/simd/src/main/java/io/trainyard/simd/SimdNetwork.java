@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
 import io.trainyard.simd.optimizer.OptimizerStep;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
 import java.nio.FloatBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +28,13 @@ public final class SimdNetwork {
   private final List<Layer> layers;
   private final Splitter splitter;
   private final int sliceItems;
-  private final @Nullable BackwardSample sample;
+  private final @Nullable BatchImportanceSampling sample;
   private final Matrix input = new Matrix();
 
   /** Turns the output of the last layer for an item into its error, in place. */
   @FunctionalInterface
-  public interface OutputError {
-    void compute(int item, float[] output);
+  public interface Loss {
+    void backward(int item, float[] output);
   }
 
   /**
@@ -43,7 +43,7 @@ public final class SimdNetwork {
    * @param state of the optimizer, see {@link OptimizerStep.Rule}
    * @param gradient room for a number for each parameter
    */
-  public record LearningMemory(FloatBuffer state, FloatBuffer gradient) {}
+  public record TrainingBuffers(FloatBuffer optimizerState, FloatBuffer gradient) {}
 
   SimdNetwork(
       FloatBuffer parameters,
@@ -51,7 +51,7 @@ public final class SimdNetwork {
       List<Layer> layers,
       boolean samplesBackward,
       Threads threads) {
-    this.sample = samplesBackward ? new BackwardSample(layers) : null;
+    this.sample = samplesBackward ? new BatchImportanceSampling(layers) : null;
     this.splitter = new Splitter(threads);
     this.parameters = parameters;
     this.inputs = inputs;
@@ -62,12 +62,12 @@ public final class SimdNetwork {
 
   /** If this is false, the network must not be used. */
   public boolean fitsIntoHeap() {
-    return heapNumbers(Tile.HEIGHT) <= MAX_NUMBERS;
+    return heapNumbers(GemmTile.HEIGHT) <= MAX_NUMBERS;
   }
 
   /** The most heap that the layers take, for batches of any size. */
   public long heapBytes() {
-    long extra = layers.stream().mapToLong(l -> l.extraHeapNumbers(sliceItems)).sum();
+    long extra = layers.stream().mapToLong(l -> l.extraHeapFloats(sliceItems)).sum();
     return Float.BYTES * (heapNumbers(sliceItems) + extra);
   }
 
@@ -79,7 +79,7 @@ public final class SimdNetwork {
 
   private long heapNumbers(int items) {
     return (long) items * inputs
-        + layers.stream().mapToLong(layer -> layer.heapNumbers(items)).sum();
+        + layers.stream().mapToLong(layer -> layer.heapFloats(items)).sum();
   }
 
   /** Returns the output of the last layer, item by item. */
@@ -95,7 +95,7 @@ public final class SimdNetwork {
 
   private void predictSlice(float[] features, Pass pass, float[] result, int outputs) {
     Matrix output = forward(features, pass);
-    for (int item = 0; item < pass.items(); item++) {
+    for (int item = 0; item < pass.batchSize(); item++) {
       System.arraycopy(output.row(item), 0, result, (pass.firstItem() + item) * outputs, outputs);
     }
   }
@@ -104,19 +104,19 @@ public final class SimdNetwork {
    * Changes the parameters by one step. They and the memory may be in another order until {@link
    * #restoreOrder}.
    *
-   * @param seed of the dropout and of the {@link BackwardSample}
+   * @param seed of the dropout and of the {@link BatchImportanceSampling}
    */
-  public void learn(
+  public void trainStep(
       float[] features,
       int items,
       long seed,
-      OutputError error,
+      Loss error,
       OptimizerStep step,
-      LearningMemory memory) {
-    ParameterUpdate update = new ParameterUpdate(parameters, memory.state(), step, items);
+      TrainingBuffers memory) {
+    ParameterUpdate update = new ParameterUpdate(parameters, memory.optimizerState(), step, items);
     // The gradients of several slices would need the same order.
     allowReordering(items <= sliceItems ? update.placesOfFirstGroup() : List.of());
-    GradientSum sum = new GradientSum(memory.gradient());
+    GradientAccumulator sum = new GradientAccumulator(memory.gradient());
     for (int first = 0; first < items; first += sliceItems) {
       Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed, splitter);
       GradientReceiver gradient = sum.ofSlice(first == 0, first + sliceItems >= items, update);
@@ -125,7 +125,8 @@ public final class SimdNetwork {
   }
 
   /**
-   * Must follow {@link #learn} before anybody else reads or changes the parameters or the memory.
+   * Must follow {@link #trainStep} before anybody else reads or changes the parameters or the
+   * memory.
    */
   public void restoreOrder() {
     allowReordering(List.of());
@@ -137,11 +138,10 @@ public final class SimdNetwork {
     }
   }
 
-  private void learnSlice(
-      float[] features, Pass pass, OutputError error, GradientReceiver gradient) {
+  private void learnSlice(float[] features, Pass pass, Loss error, GradientReceiver gradient) {
     Matrix output = forward(features, pass);
-    for (int item = 0; item < pass.items(); item++) {
-      error.compute(pass.firstItem() + item, output.row(item));
+    for (int item = 0; item < pass.batchSize(); item++) {
+      error.backward(pass.firstItem() + item, output.row(item));
     }
     Pass back = sample == null ? pass : sample.draw(output, outputs(), pass);
     Matrix errors = back.select(output);
@@ -151,11 +151,11 @@ public final class SimdNetwork {
   }
 
   private int outputs() {
-    return layers.get(layers.size() - 1).outputs();
+    return layers.get(layers.size() - 1).outputSize();
   }
 
   private Matrix forward(float[] features, Pass pass) {
-    Matrix numbers = input.reserve(pass.items(), inputs);
+    Matrix numbers = input.reserve(pass.batchSize(), inputs);
     pass.forEachItem(
         2L * inputs,
         item ->

@@ -1,6 +1,6 @@
 package io.trainyard.simd;
 
-import io.trainyard.simd.convolution.ConvolutionLayers;
+import io.trainyard.simd.convolution.Conv2dLayers;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,8 @@ public final class SimdNetworkBuilder {
   }
 
   /** Starts the network with convolutions of 3x3 pixels, each with ReLU and 2x2 max pooling. */
-  public void addConvolutions(List<Integer> filters) {
-    layers.add(new ConvolutionLayers(nextParameters(), itemShape, filters));
+  public void addConv2dBlocks(List<Integer> filters) {
+    layers.add(new Conv2dLayers(nextParameters(), itemShape, filters));
   }
 
   /**
@@ -45,20 +45,20 @@ public final class SimdNetworkBuilder {
   }
 
   /** Adds a convolution over time without padding, with ReLU. */
-  public void addTimeConvolution(int filters, int kernel, int stride) {
-    TimeConvolutionLayer.Shape shape =
-        new TimeConvolutionLayer.Shape(outputs() / steps, steps, filters, kernel, stride);
-    layers.add(new TimeConvolutionLayer(nextParameters(), shape));
+  public void addConv1d(int filters, int kernel, int stride) {
+    Conv1dLayer.Shape shape =
+        new Conv1dLayer.Shape(outputs() / steps, steps, filters, kernel, stride);
+    layers.add(new Conv1dLayer(nextParameters(), shape));
     steps = shape.outputSteps();
   }
 
   /** Keeps the largest value of each feature of a sequence. */
-  public void addMaximumOverTime() {
-    layers.add(new TimeMaximumLayer(outputs() / steps, steps));
+  public void addGlobalMaxPool1d() {
+    layers.add(new GlobalMaxPool1dLayer(outputs() / steps, steps));
   }
 
   /** Starts the network with copies of each input, side by side. */
-  public void addCopies(int copies) {
+  public void addRepeat(int copies) {
     layers.add(new RepeatLayer(inputs, copies));
   }
 
@@ -67,7 +67,7 @@ public final class SimdNetworkBuilder {
    *
    * @param decays whether the weight decay applies to these weights
    */
-  public void addScales(boolean decays) {
+  public void addScale(boolean decays) {
     layers.add(new ScaleLayer(nextParameters(), outputs(), decays));
   }
 
@@ -89,8 +89,8 @@ public final class SimdNetworkBuilder {
     layers.add(new DropoutLayer(outputs(), kept, layers.size()));
   }
 
-  /** Takes only a {@link BackwardSample} of each slice through the backward pass. */
-  public void sampleBackwardPasses() {
+  /** Takes only a {@link BatchImportanceSampling} of each slice through the backward pass. */
+  public void useImportanceSampling() {
     samplesBackward = true;
   }
 
@@ -100,7 +100,7 @@ public final class SimdNetworkBuilder {
    * @throws IllegalStateException if the layers do not have exactly the given parameters
    */
   public SimdNetwork build(Threads threads) {
-    int used = nextParameters().first();
+    int used = nextParameters().offset();
     if (used != parameters.limit()) {
       throw new IllegalStateException(
           "the layers have " + used + " of " + parameters.limit() + " parameters");
@@ -109,10 +109,10 @@ public final class SimdNetworkBuilder {
   }
 
   private LayerParameters nextParameters() {
-    return new LayerParameters(parameters, layers.stream().mapToInt(Layer::parameters).sum());
+    return new LayerParameters(parameters, layers.stream().mapToInt(Layer::parameterCount).sum());
   }
 
   private int outputs() {
-    return layers.isEmpty() ? inputs : layers.get(layers.size() - 1).outputs();
+    return layers.isEmpty() ? inputs : layers.get(layers.size() - 1).outputSize();
   }
 }

@@ -15,12 +15,12 @@ public enum SmoothActivation {
   private static final float SELU_FLOOR = SELU_SCALE * 1.6732632f;
 
   /** Replaces the values by their activations, and writes the derivative of each to the slopes. */
-  void apply(float[] values, float[] slopes, int length) {
+  void forward(float[] values, float[] slopes, int length) {
     if (this == TANH) {
       Elementwise.tanh(values, values, 0, length);
       tanhSlopes(values, slopes, length);
     } else {
-      Elementwise.logistic(values, slopes, 0, length);
+      Elementwise.sigmoid(values, slopes, 0, length);
       selu(values, slopes, length);
     }
   }

@@ -5,7 +5,7 @@ import static io.trainyard.simd.SparsePanel.WIDTH;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.Layer.Pass;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
 import java.util.List;
 
 /**
@@ -17,7 +17,7 @@ final class SparseInput {
   /** The lists of a wider input would take too much heap. */
   private static final int MAX_INPUTS = 4096;
 
-  /** A multiplication takes so many times as long as in a {@link Tile}: it reads a number. */
+  /** A multiplication takes so many times as long as in a {@link GemmTile}: it reads a number. */
   private static final double COST_OF_PRODUCT = 3;
 
   /** Transposing a weight takes as long as this many multiplications in a tile. */
@@ -31,8 +31,8 @@ final class SparseInput {
   private final LayerParameters parameters;
   private final int inputs;
   private final int units;
-  private final SparseRows byItem = new SparseRows();
-  private final SparseRows byInput = new SparseRows();
+  private final SparseMatMul byItem = new SparseMatMul();
+  private final SparseMatMul byInput = new SparseMatMul();
   private final WeightOrder order;
   private List<ParameterUpdate.Place> reorderable = List.of();
 
@@ -45,7 +45,7 @@ final class SparseInput {
 
   /** Lets the next passes reorder these numbers. With none, it restores the order. */
   void allowReordering(List<ParameterUpdate.Place> places) {
-    reorderable = parameters.ofFirstLayer() && units % WIDTH == 0 ? places : List.of();
+    reorderable = parameters.isFirstLayer() && units % WIDTH == 0 ? places : List.of();
     if (reorderable.isEmpty()) {
       order.makeByUnit();
     }
@@ -67,12 +67,14 @@ final class SparseInput {
   }
 
   /** Takes the input of a pass, unless skipping its zeros would not pay. */
-  boolean take(Matrix input, Pass pass) {
-    double mostDensity = mostDensity(pass.items());
+  boolean tryLoad(Matrix input, Pass pass) {
+    double mostDensity = mostDensity(pass.batchSize());
     boolean pays =
-        fits() && mostDensity > 0 && SparseRows.density(input, pass.items(), inputs) < mostDensity;
+        fits()
+            && mostDensity > 0
+            && SparseMatMul.density(input, pass.batchSize(), inputs) < mostDensity;
     if (pays) {
-      byItem.take(input, pass.items(), inputs, pass.splitter());
+      byItem.load(input, pass.batchSize(), inputs, pass.splitter());
       order.makeByInput(reorderable);
     } else {
       order.makeByUnit();
@@ -90,11 +92,11 @@ final class SparseInput {
     forEachPanel(
         pass,
         (first, end) -> {
-          AlignedFloats sums = Workspace.ofThread().ofPanel(pass.items());
+          AlignedFloats sums = Workspace.ofThread().ofPanel(pass.batchSize());
           for (int from = 0; from < inputs; from += DEPTH) {
-            byItem.multiply(pass.items(), from, weights(first, end - first, from), sums);
+            byItem.multiply(pass.batchSize(), from, weights(first, end - first, from), sums);
           }
-          for (int item = 0; item < pass.items(); item++) {
+          for (int item = 0; item < pass.batchSize(); item++) {
             System.arraycopy(
                 sums.array, sums.origin + item * WIDTH, output.row(item), first, WIDTH);
             Elementwise.addBiases(output.row(item), biases, first, end, lowest);
@@ -108,7 +110,7 @@ final class SparseInput {
     int depth = Math.min(DEPTH, inputs - input);
     if (order.isByInput()) {
       return workspace.sparsePanel.copy(
-          parameters.network().array(), unit * inputs + input * WIDTH, depth);
+          parameters.buffer().array(), unit * inputs + input * WIDTH, depth);
     }
     Matrix weights = workspace.unitsByInputs.reserve(count, depth);
     for (int row = 0; row < count; row++) {
@@ -119,11 +121,11 @@ final class SparseInput {
 
   /** Passes on the gradient of the weights, for the error of the sums. */
   void passGradient(Matrix error, Pass pass, GradientReceiver receiver) {
-    byInput.transpose(byItem, pass, inputs);
+    byInput.loadTransposed(byItem, pass, inputs);
     forEachPanel(
         pass,
         (first, end) -> {
-          AlignedFloats sums = gradientByInput(first, end - first, error, pass.items());
+          AlignedFloats sums = gradientByInput(first, end - first, error, pass.batchSize());
           if (order.isByInput()) {
             receiver.accept(first * inputs, sums.array, sums.origin, WIDTH * inputs, true);
           } else {
@@ -151,7 +153,7 @@ final class SparseInput {
     }
     Matrix gradient = workspace.unitsByInputs.transpose(rows.whole(), inputs, count);
     for (int i = 0; i < count; i++) {
-      receiver.accept(parameters.first() + (unit + i) * inputs, gradient.row(i), 0, inputs, true);
+      receiver.accept(parameters.offset() + (unit + i) * inputs, gradient.row(i), 0, inputs, true);
     }
   }
 

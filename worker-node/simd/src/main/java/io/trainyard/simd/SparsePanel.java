@@ -8,7 +8,7 @@ import io.trainyard.simd.Matrix.Block;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The part of a right factor with which {@link SparseRows} are multiplied next. It is packed just
+ * The part of a right factor with which {@link SparseMatMul} are multiplied next. It is packed just
  * before, and stays in the processor's first cache. For one thread.
  */
 final class SparsePanel {

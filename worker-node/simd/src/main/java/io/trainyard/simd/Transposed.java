@@ -2,16 +2,16 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.INDEX;
 
-import io.trainyard.simd.tile.LeftFactor;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
+import io.trainyard.simd.tile.LeftOperand;
 
 /** The transpose of a block, as a left factor. */
-public record Transposed(Matrix.Block block) implements LeftFactor {
+public record Transposed(Matrix.Block block) implements LeftOperand {
   @Override
   public void pack(int firstRow, int rows, int firstColumn, int columns, float[] packed) {
     Matrix.Block part =
         block.matrix().from(block.firstRow() + firstColumn, block.column() + firstRow);
-    write(part, columns, rows, packed, 0, Tile.DEPTH);
+    write(part, columns, rows, packed, 0, GemmTile.DEPTH);
   }
 
   /**

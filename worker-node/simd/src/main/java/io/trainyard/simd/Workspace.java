@@ -1,7 +1,7 @@
 package io.trainyard.simd;
 
-import io.trainyard.simd.optimizer.UpdateFormula.Numbers;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.optimizer.GroupUpdate.Numbers;
+import io.trainyard.simd.tile.GemmTile;
 
 /**
  * The working memory of a thread, which all layers share so that it stays in the cache of its core.
@@ -21,8 +21,8 @@ final class Workspace {
   final Matrix inputsByUnits = new Matrix();
 
   final SparsePanel sparsePanel = new SparsePanel();
-  final float[] left = new float[Tile.ROWS * Tile.DEPTH];
-  final Panels panels = new Panels();
+  final float[] left = new float[GemmTile.ROWS * GemmTile.DEPTH];
+  final MatMul panels = new MatMul();
   final float[] sums = new float[UPDATE_BLOCK];
   final float[] gradients = new float[UPDATE_BLOCK];
   final Numbers updated =

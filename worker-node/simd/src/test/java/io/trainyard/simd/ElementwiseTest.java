@@ -20,7 +20,7 @@ class ElementwiseTest {
     float[] logistic = arguments.clone();
 
     Elementwise.tanh(arguments, tanh, 0, LENGTH);
-    Elementwise.logistic(logistic, logistic, 0, LENGTH);
+    Elementwise.sigmoid(logistic, logistic, 0, LENGTH);
 
     for (int i = 0; i < LENGTH; i++) {
       assertThat((double) tanh[i]).isCloseTo(Math.tanh(arguments[i]), within(3e-7));
@@ -34,9 +34,9 @@ class ElementwiseTest {
     values[0] = Float.NaN;
 
     Elementwise.addBias(values, 1, 0, 0);
-    Elementwise.flush(values, 1, 1);
+    Elementwise.flushToZero(values, 1, 1);
     Elementwise.tanh(values, values, 0, 1);
-    Elementwise.logistic(values, values, 0, 1);
+    Elementwise.sigmoid(values, values, 0, 1);
 
     assertThat(values[0]).isNaN();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsExceptio
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.within;
 
-import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.SimdNetwork.TrainingBuffers;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
@@ -75,8 +75,8 @@ class RandomShapesTest {
           List.of(inputs),
           2 * inputs * copies + (inputs * copies + 1) * units,
           layers -> {
-            layers.addCopies(copies);
-            layers.addScales(false);
+            layers.addRepeat(copies);
+            layers.addScale(false);
             layers.addActivation(SmoothActivation.TANH);
             layers.addDropout(0.5);
             layers.addDense(units, false);
@@ -95,9 +95,9 @@ class RandomShapesTest {
           List.of(channels, 2 + size(4)),
           (3 * channels + 1) * filters + 4 * units * (filters + units + 1),
           layers -> {
-            layers.addTimeConvolution(filters, 3, 2);
+            layers.addConv1d(filters, 3, 2);
             layers.addLstm(units, false);
-            layers.addMaximumOverTime();
+            layers.addGlobalMaxPool1d();
           });
       check(
           List.of(channels, size(5)),
@@ -115,7 +115,7 @@ class RandomShapesTest {
       check(
           List.of(channels, 9 + size(9), 9 + size(9)),
           (9 * channels + 1) * first + (9 * first + 1) * second,
-          layers -> layers.addConvolutions(List.of(first, second)));
+          layers -> layers.addConv2dBlocks(List.of(first, second)));
     }
   }
 
@@ -162,25 +162,25 @@ class RandomShapesTest {
       float[] start,
       List<float[]> batches) {
 
-    float[] run(int threads, boolean samples, SimdNetwork.OutputError error) {
+    float[] run(int threads, boolean samples, SimdNetwork.Loss error) {
       float[] result = start.clone();
       SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(result), item);
       layers.accept(builder);
       if (samples) {
-        builder.sampleBackwardPasses();
+        builder.useImportanceSampling();
       }
-      SimdNetwork network = builder.build(new Backwards(threads));
+      SimdNetwork network = builder.build(new ReverseOrderThreads(threads));
       // On a new thread, because the working memory of a larger network would hide a fault.
       CompletableFuture.runAsync(() -> learn(network, error), task -> new Thread(task).start())
           .join();
       return result;
     }
 
-    private void learn(SimdNetwork network, SimdNetwork.OutputError error) {
+    private void learn(SimdNetwork network, SimdNetwork.Loss error) {
       int parameters = start.length;
       int inputs = item.stream().reduce(1, Math::multiplyExact);
-      LearningMemory memory =
-          new LearningMemory(
+      TrainingBuffers memory =
+          new TrainingBuffers(
               FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
       OptimizerStep step =
           new OptimizerStep(
@@ -192,7 +192,7 @@ class RandomShapesTest {
               List.of(new OptimizerStep.Group(0, parameters, 1)));
       for (float[] batch : batches) {
         assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
-        network.learn(batch, batch.length / inputs, 1, error, step, memory);
+        network.trainStep(batch, batch.length / inputs, 1, error, step, memory);
       }
       network.restoreOrder();
     }

@@ -3,7 +3,7 @@ package io.trainyard.simd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.SimdNetwork.TrainingBuffers;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
@@ -25,12 +25,14 @@ class SimdNetworkTest {
   void convolutionsGiveTheSameBitsEverywhere(int threads) {
     FloatBuffer parameters = FloatBuffer.wrap(numbers(588 + 7600 + 81 * 37 + 38 * 3));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(3, 14, 13));
-    builder.addConvolutions(List.of(21, 40));
+    builder.addConv2dBlocks(List.of(21, 40));
     builder.addDense(37, true);
     builder.addDropout(0.7);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(new Backwards(threads)), parameters, 3 * 14 * 13))
+    assertThat(
+            hashAfterLearning(
+                builder.build(new ReverseOrderThreads(threads)), parameters, 3 * 14 * 13))
         .isEqualTo(245313452);
   }
 
@@ -43,7 +45,7 @@ class SimdNetworkTest {
     builder.addLstm(9, true);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(new Backwards(threads)), parameters, 20))
+    assertThat(hashAfterLearning(builder.build(new ReverseOrderThreads(threads)), parameters, 20))
         .isEqualTo(-351814428);
   }
 
@@ -104,12 +106,12 @@ class SimdNetworkTest {
 
   private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {
     int count = parameters.limit();
-    LearningMemory memory =
-        new LearningMemory(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
+    TrainingBuffers memory =
+        new TrainingBuffers(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
     for (int i = 0; i < 150; i++) {
       // The larger batches take two slices.
       int items = i % 50 == 0 ? 131 : 7;
-      network.learn(
+      network.trainStep(
           numbers(items * inputs),
           items,
           i,

@@ -20,7 +20,7 @@ class SmoothActivationTest {
     float[] values = inputs.clone();
     float[] slopes = new float[LENGTH];
 
-    activation.apply(values, slopes, LENGTH);
+    activation.forward(values, slopes, LENGTH);
 
     DoubleUnaryOperator exact = definition(activation);
     for (int i = 0; i < LENGTH; i++) {
@@ -40,7 +40,7 @@ class SmoothActivationTest {
     values[1] = 1e38f;
     values[2] = -1e38f;
 
-    activation.apply(values, slopes, 3);
+    activation.forward(values, slopes, 3);
 
     assertThat(values[0]).isNaN();
     assertThat(values[1] + values[2] + slopes[1] + slopes[2]).isFinite();

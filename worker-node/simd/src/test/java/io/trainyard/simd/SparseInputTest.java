@@ -23,10 +23,10 @@ class SparseInputTest {
       DenseLayer layer = new DenseLayer(all, inputs, units, false);
       for (double density : new double[] {0.1, 1, 0, 0.05}) {
         Pass pass = new Pass(0, random.nextInt(100, 150), true, 0, Splitter.NONE);
-        Matrix input = numbers(pass.items(), inputs, density);
-        assertThat(new SparseInput(all, inputs, units).take(input, pass)).isEqualTo(density < 1);
+        Matrix input = numbers(pass.batchSize(), inputs, density);
+        assertThat(new SparseInput(all, inputs, units).tryLoad(input, pass)).isEqualTo(density < 1);
 
-        assertSums(layer.forward(input, pass), input, pass.items(), parameters, inputs, units);
+        assertSums(layer.forward(input, pass), input, pass.batchSize(), parameters, inputs, units);
         assertGradient(layer, input, pass, inputs, units);
       }
     }
@@ -60,9 +60,9 @@ class SparseInputTest {
   }
 
   private void assertGradient(DenseLayer layer, Matrix input, Pass pass, int inputs, int units) {
-    Matrix error = numbers(pass.items(), units, 1);
-    float[] expected = new float[layer.parameters()];
-    for (int item = 0; item < pass.items(); item++) {
+    Matrix error = numbers(pass.batchSize(), units, 1);
+    float[] expected = new float[layer.parameterCount()];
+    for (int item = 0; item < pass.batchSize(); item++) {
       for (int unit = 0; unit < units; unit++) {
         for (int i = 0, at = unit * inputs; i < inputs; i++, at++) {
           expected[at] = Math.fma(input.row(item)[i], error.row(item)[unit], expected[at]);

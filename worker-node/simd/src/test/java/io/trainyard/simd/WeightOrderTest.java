@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.SimdNetwork.TrainingBuffers;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
@@ -48,7 +48,8 @@ class WeightOrderTest {
 
     assertThat(differed).containsExactly(true, true, true, false, true, false, true);
     assertThat(reordered.values.mismatch(plain.values)).isEqualTo(-1);
-    assertThat(reordered.memory.state().mismatch(plain.memory.state())).isEqualTo(-1);
+    assertThat(reordered.memory.optimizerState().mismatch(plain.memory.optimizerState()))
+        .isEqualTo(-1);
   }
 
   private float[] numbers(int count, double density) {
@@ -61,21 +62,21 @@ class WeightOrderTest {
 
   private static final class Learner {
     final FloatBuffer values;
-    final LearningMemory memory;
+    final TrainingBuffers memory;
     final SimdNetwork network;
 
     Learner(IntFunction<FloatBuffer> allocate, float[] start) {
       values = allocate.apply(COUNT).put(0, start);
-      memory = new LearningMemory(allocate.apply(2 * COUNT), allocate.apply(COUNT));
+      memory = new TrainingBuffers(allocate.apply(2 * COUNT), allocate.apply(COUNT));
       SimdNetworkBuilder builder = new SimdNetworkBuilder(values, List.of(INPUTS));
       builder.addDense(128, true);
       builder.addDense(3, false);
-      network = builder.build(new Backwards(3));
+      network = builder.build(new ReverseOrderThreads(3));
     }
 
     float[] learnAndPredict(float[] batch, OptimizerStep step) {
       int items = batch.length / INPUTS;
-      network.learn(batch, items, 0, (item, output) -> output[item % 3] -= 1, step, memory);
+      network.trainStep(batch, items, 0, (item, output) -> output[item % 3] -= 1, step, memory);
       return network.predict(batch, items);
     }
   }

@@ -80,12 +80,12 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   @Override
   public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
     if (featuresOfColumn(item) > 1) {
-      layers.addCopies(featuresOfColumn(item));
+      layers.addRepeat(featuresOfColumn(item));
     }
-    layers.addScales(false);
+    layers.addScale(false);
     layers.addActivation(SmoothActivation.TANH);
-    layers.addScales(false);
-    layers.addScales(false);
+    layers.addScale(false);
+    layers.addScale(false);
     for (int size : units) {
       layers.addDense(size, false);
       layers.addActivation(SmoothActivation.SELU);

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** The embedding of a fine-tuned model. No worker stores its numbers. */
-public record AdaptedEmbedding(Embedding frozen, Adapters adapters) implements Embedding {
+public record AdaptedEmbedding(Embedding frozen, LoraAdapters adapters) implements Embedding {
   @Override
   public void check(ItemShape item) {
     frozen.check(item);

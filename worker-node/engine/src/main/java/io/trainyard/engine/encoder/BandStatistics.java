@@ -3,9 +3,12 @@ package io.trainyard.engine.encoder;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
-/** Adds the mean, the deviation and the mean change of each band of a {@link LogMel} to a graph. */
+/**
+ * Adds the mean, the deviation and the mean change of each band of a {@link LogMelSpectrogram} to a
+ * graph.
+ */
 record BandStatistics(OnnxGraph graph) {
-  static final int SIZE = 3 * LogMel.BANDS;
+  static final int SIZE = 3 * LogMelSpectrogram.BANDS;
 
   /** Each statistic gets about a mean of 0 and a deviation of 1 in everyday sounds. */
   String of(String bands) {
@@ -31,7 +34,7 @@ record BandStatistics(OnnxGraph graph) {
   }
 
   private String scaled(String values, double mean, double deviation) {
-    String centred = graph.apply("Sub", values, graph.number(mean));
-    return graph.apply("Div", centred, graph.number(deviation));
+    String centred = graph.apply("Sub", values, graph.scalar(mean));
+    return graph.apply("Div", centred, graph.scalar(deviation));
   }
 }

@@ -38,12 +38,12 @@ final class BertGraph {
   static final String POSITIONS = "embeddings.position_embeddings.weight";
   static final String WORDS = "embeddings.word_embeddings.weight";
 
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
   private final int width;
 
-  BertGraph(SafetensorsFile weights) {
+  BertGraph(GraphWeights weights) {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);
@@ -56,7 +56,7 @@ final class BertGraph {
     String present =
         graph.cast(graph.apply("Greater", ids, graph.integers(PADDING)), TensorType.FLOAT);
     String penalty =
-        graph.apply("Mul", graph.apply("Sub", present, graph.number(1)), graph.number(IGNORED));
+        graph.apply("Mul", graph.apply("Sub", present, graph.scalar(1)), graph.scalar(IGNORED));
     String bias = graph.reshape(penalty, 0, 1, 1, -1);
     String inHeads = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
     String state = firstState(ids, shape);

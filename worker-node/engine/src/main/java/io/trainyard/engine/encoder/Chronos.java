@@ -24,7 +24,7 @@ public final class Chronos implements SeriesModel {
   public static Chronos open(Encoder encoder, WeightsSource weights) throws IOException {
     ForSeries architecture = EncoderArchitecture.of(encoder, ForSeries.class);
     OnnxGraph graph = OnnxGraph.forEncoders();
-    SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder);
+    GraphWeights file = GraphWeights.referredToBy(graph, weights, encoder);
     int any = OnnxGraph.ANY_LENGTH;
     String tokens =
         EncoderSession.input(graph, TensorType.FLOAT, List.of(any, any, ChronosTokens.SIZE));

@@ -25,7 +25,7 @@ final class ChronosGraph {
   /** Leaves a token no share in a softmax. */
   private static final double IGNORED = -1e9;
 
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
   private final int width;
@@ -37,7 +37,7 @@ final class ChronosGraph {
   /**
    * @param tokens the {@link ChronosTokens} of some groups
    */
-  private ChronosGraph(SafetensorsFile weights, String tokens) {
+  private ChronosGraph(GraphWeights weights, String tokens) {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);
@@ -51,7 +51,7 @@ final class ChronosGraph {
 
   /** Returns a row for each group: the medians for all patches of its first member. */
   private String add() {
-    String hidden = graph.apply("Mul", flag(ChronosTokens.EMPTY), graph.number(IGNORED));
+    String hidden = graph.apply("Mul", flag(ChronosTokens.EMPTY), graph.scalar(IGNORED));
     String alongTime = graph.reshape(hidden, 0, 0, 1, 1, -1);
     String amongMembers = graph.reshape(graph.transpose(hidden, 0, 2, 1, 3), 0, 0, 1, 1, -1);
     String state = firstState();
@@ -75,7 +75,7 @@ final class ChronosGraph {
     String separates = graph.reshape(flag(ChronosTokens.SEPARATOR), -1, 1);
     return graph.apply(
         "Where",
-        graph.apply("Greater", separates, graph.number(0)),
+        graph.apply("Greater", separates, graph.scalar(0)),
         graph.slice(weights.tensor("shared.weight"), 0, 1, 2),
         patchBlock("input", graph.reshape(patches, -1, ChronosTokens.EMPTY)));
   }
@@ -127,7 +127,7 @@ final class ChronosGraph {
       speeds[i] = (float) Math.pow(SLOWEST_TURN, -2.0 * (i % (HEAD / 2)) / HEAD);
     }
     String times = graph.cast(graph.reshape(graph.slice(shape, 0, 2, 3)), TensorType.FLOAT);
-    String positions = graph.apply("Range", graph.number(0), times, graph.number(1));
+    String positions = graph.apply("Range", graph.scalar(0), times, graph.scalar(1));
     return graph.apply("Mul", graph.reshape(positions, -1, 1), graph.floats(List.of(HEAD), speeds));
   }
 
@@ -142,9 +142,9 @@ final class ChronosGraph {
 
   /** By the root of the mean square, in the order of operations that ONNX Runtime fuses. */
   private String norm(String layer, String rows) {
-    String squares = graph.apply("Pow", rows, graph.number(2));
+    String squares = graph.apply("Pow", rows, graph.scalar(2));
     String mean = graph.apply("ReduceMean", squares, graph.integers(-1));
-    String root = graph.apply("Sqrt", graph.apply("Add", mean, graph.number(EPSILON)));
+    String root = graph.apply("Sqrt", graph.apply("Add", mean, graph.scalar(EPSILON)));
     return graph.apply("Mul", graph.apply("Div", rows, root), weights.tensor(layer + ".weight"));
   }
 }

@@ -40,7 +40,7 @@ final class Dinov2Graph {
   static final float EPSILON = 1e-6f;
   private static final String POSITIONS = "embeddings.position_embeddings";
 
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
   private final int width;
@@ -49,7 +49,7 @@ final class Dinov2Graph {
   private final int tokens;
 
   /** For pictures whose sides are multiples of {@link #PATCH}. */
-  Dinov2Graph(SafetensorsFile weights, int pixelRows, int pixelColumns) {
+  Dinov2Graph(GraphWeights weights, int pixelRows, int pixelColumns) {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);

@@ -15,7 +15,7 @@ public interface Embedder extends AutoCloseable {
   float[][] embed(List<ItemContent> items);
 
   /** How many items may be encoded at a time, if they are too large for one on each thread. */
-  default int mostAtOnce() {
+  default int maxBatchSize() {
     return Integer.MAX_VALUE;
   }
 

@@ -53,11 +53,11 @@ sealed interface EncoderArchitecture {
 
   /** Adds an encoder to the graph of its weights, and returns the embeddings of the pictures. */
   interface PictureGraph {
-    String add(SafetensorsFile weights, String normalised, int rows, int columns);
+    String add(GraphWeights weights, String normalised, int rows, int columns);
   }
 
   /** The same for the tokens of texts or series, or the frames of clips. */
   interface TokenGraph {
-    String add(SafetensorsFile weights, String tokens);
+    String add(GraphWeights weights, String tokens);
   }
 }

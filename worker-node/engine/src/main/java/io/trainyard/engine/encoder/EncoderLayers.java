@@ -2,7 +2,7 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
-import io.trainyard.simd.transformer.AdaptedLinear;
+import io.trainyard.simd.transformer.LoraLinear;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class EncoderLayers {
   private final OnnxGraph graph;
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
 
-  EncoderLayers(SafetensorsFile weights) {
+  EncoderLayers(GraphWeights weights) {
     this.graph = weights.graph();
     this.weights = weights;
   }
 
   String linear(String layer, String rows) {
     List<String> inputs = new ArrayList<>(withWeights(layer, rows));
-    String down = weights.adapter(layer + Adapters.DOWN);
-    String up = weights.adapter(layer + Adapters.UP);
+    String down = weights.adapter(layer + LoraAdapters.DOWN);
+    String up = weights.adapter(layer + LoraAdapters.UP);
     if (down != null && up != null) {
       // The runtime computes this sum of constants once, when it loads the graph.
-      String scaled = graph.apply("Mul", up, graph.number(AdaptedLinear.SCALE));
+      String scaled = graph.apply("Mul", up, graph.scalar(LoraLinear.SCALE));
       inputs.set(
           1,
           graph.add("Gemm", List.of(scaled, down, inputs.get(1)), OnnxAttribute.of("transA", 1)));
@@ -48,11 +48,11 @@ final class EncoderLayers {
 
   /** In the order of operations that ONNX Runtime fuses into one. */
   String gelu(String rows) {
-    String erf = graph.apply("Erf", graph.apply("Div", rows, graph.number(Math.sqrt(2))));
+    String erf = graph.apply("Erf", graph.apply("Div", rows, graph.scalar(Math.sqrt(2))));
     return graph.apply(
         "Mul",
-        graph.apply("Mul", rows, graph.apply("Add", erf, graph.number(1))),
-        graph.number(0.5));
+        graph.apply("Mul", rows, graph.apply("Add", erf, graph.scalar(1))),
+        graph.scalar(0.5));
   }
 
   /**
@@ -79,7 +79,7 @@ final class EncoderLayers {
     String queries = graph.transpose(inHeads(projections.get(0), asking), 0, 2, 1, 3);
     String keys = graph.transpose(inHeads(projections.get(1), all), 0, 2, 3, 1);
     String values = graph.transpose(inHeads(projections.get(2), all), 0, 2, 1, 3);
-    String scale = graph.number(Math.sqrt((double) heads / width));
+    String scale = graph.scalar(Math.sqrt((double) heads / width));
     String scores = graph.apply("Mul", graph.apply("MatMul", queries, keys), scale);
     String shares =
         graph.apply("Softmax", bias == null ? scores : graph.apply("Add", scores, bias));
@@ -92,7 +92,7 @@ final class EncoderLayers {
   }
 
   /** Gives each row this length; a row of zeros stays. */
-  String withLength(String rows, double length) {
-    return graph.apply("Mul", graph.apply("LpNormalization", rows), graph.number(length));
+  String l2Normalize(String rows, double length) {
+    return graph.apply("Mul", graph.apply("LpNormalization", rows), graph.scalar(length));
   }
 }

@@ -40,8 +40,7 @@ final class EncoderSession implements AutoCloseable {
    *
    * @param embeddings its tensor with a row of {@code size} floats for each item
    */
-  static EncoderSession open(SafetensorsFile weights, String embeddings, int size)
-      throws IOException {
+  static EncoderSession open(GraphWeights weights, String embeddings, int size) throws IOException {
     return open(weights.graph(), weights.folder(), embeddings, size);
   }
 

@@ -65,12 +65,12 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   }
 
   /** Opens layers that turn the pixels of a picture into so many numbers. */
-  Embedder open(WeightsSource weights, int size, BiFunction<SafetensorsFile, String, String> layers)
+  Embedder open(WeightsSource weights, int size, BiFunction<GraphWeights, String, String> layers)
       throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
-    SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder);
+    GraphWeights file = GraphWeights.referredToBy(graph, weights, encoder);
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
-    return new NumbersEmbedder(
+    return new TensorEmbedder(
         EncoderSession.open(file, layers.apply(file, pixels), size),
         picture.size(),
         BYTES_OF_LAYERS + BYTES_OF_NUMBER * picture.size());
@@ -83,13 +83,13 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
    * @return their embeddings
    */
   public String addTo(OnnxGraph graph, String pixels, WeightsSource weights) throws IOException {
-    return add(SafetensorsFile.containedIn(graph, weights, encoder), pixels);
+    return add(GraphWeights.containedIn(graph, weights, encoder), pixels);
   }
 
-  private String add(SafetensorsFile weights, String pixels) {
+  private String add(GraphWeights weights, String pixels) {
     String normal = normalised(weights.graph(), pixels);
     String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
-    return new EncoderLayers(weights).withLength(embeddings, Math.sqrt(size()));
+    return new EncoderLayers(weights).l2Normalize(embeddings, Math.sqrt(size()));
   }
 
   String normalised(OnnxGraph graph, String pixels) {
@@ -124,9 +124,9 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
             OnnxAttribute.of("antialias", 1),
             OnnxAttribute.of("exclude_outside", 1),
             OnnxAttribute.ofFloat("cubic_coeff_a", -0.5f));
-    String white = graph.number(255);
+    String white = graph.scalar(255);
     String bytes = graph.apply("Round", graph.apply("Mul", resized, white));
-    String clipped = graph.apply("Clip", bytes, graph.number(0), white);
+    String clipped = graph.apply("Clip", bytes, graph.scalar(0), white);
     return graph.apply("Div", clipped, white);
   }
 

@@ -47,7 +47,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
     return Stream.of(
             shareOfSteps(graph.apply("Greater", outputs, graph.apply("Mul", size, shares))),
             graph.apply("Sqrt", shareOfSteps(wins(outputs))),
-            graph.apply("Log", graph.apply("Add", size, graph.number(MIN_SIZE))),
+            graph.apply("Log", graph.apply("Add", size, graph.scalar(MIN_SIZE))),
             graph.apply("Sqrt", graph.apply("Abs", overTime("ReduceMax", outputs))))
         .map(feature -> graph.apply("Flatten", feature))
         .toList();

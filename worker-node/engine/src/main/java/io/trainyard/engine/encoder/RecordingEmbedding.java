@@ -63,7 +63,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
   public Embedder open(WeightsSource weights) throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
     String items = EncoderSession.input(graph, TensorType.FLOAT, List.of(channels * steps));
-    return new NumbersEmbedder(
+    return new TensorEmbedder(
         EncoderSession.open(graph, null, addTo(graph, items), size()),
         channels * steps,
         (BYTES_OF_STEP + BYTES_OF_VALUE * channels) * steps);

@@ -15,11 +15,11 @@ final class ResNetGraph {
       new ForPictures(
           1, 36, 3.6, (weights, pictures, rows, columns) -> new ResNetGraph(weights).add(pictures));
 
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
 
-  ResNetGraph(SafetensorsFile weights) {
+  ResNetGraph(GraphWeights weights) {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);

@@ -27,7 +27,7 @@ final class SentenceEncoder implements AutoCloseable {
 
   static SentenceEncoder open(Encoder encoder, WeightsSource weights) throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
-    SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder);
+    GraphWeights file = GraphWeights.referredToBy(graph, weights, encoder);
     String ids = EncoderSession.input(graph, TensorType.INT64, List.of(OnnxGraph.ANY_LENGTH));
     Tokenizer tokenizer =
         new Tokenizer(weights.path(encoder.files().get(1)), TextEmbedding.maxTokens(encoder));
@@ -41,9 +41,9 @@ final class SentenceEncoder implements AutoCloseable {
   }
 
   /** Adds the encoder to the graph of its weights, and returns the embeddings. */
-  static String add(Encoder encoder, SafetensorsFile weights, String ids) {
+  static String add(Encoder encoder, GraphWeights weights, String ids) {
     String pooled = EncoderArchitecture.of(encoder, ForTexts.class).graph().add(weights, ids);
-    return new EncoderLayers(weights).withLength(pooled, Math.sqrt(encoder.embeddingSize()));
+    return new EncoderLayers(weights).l2Normalize(pooled, Math.sqrt(encoder.embeddingSize()));
   }
 
   /** Texts of the same padded length go through the encoder together. */

@@ -66,10 +66,10 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
     if (encoder.isEmpty()) {
       session = EncoderSession.open(graph, null, new BandStatistics(graph).of(bands), size());
     } else {
-      SafetensorsFile file = SafetensorsFile.referredToBy(graph, weights, encoder.get());
+      GraphWeights file = GraphWeights.referredToBy(graph, weights, encoder.get());
       session = EncoderSession.open(file, architecture().graph().add(file, bands), size());
     }
-    return new NumbersEmbedder(session, samples, BYTES_OF_SAMPLE * samples);
+    return new TensorEmbedder(session, samples, BYTES_OF_SAMPLE * samples);
   }
 
   /**
@@ -82,18 +82,18 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
     if (encoder.isEmpty()) {
       return new BandStatistics(graph).of(bands);
     }
-    SafetensorsFile file = SafetensorsFile.containedIn(graph, weights, encoder.get());
+    GraphWeights file = GraphWeights.containedIn(graph, weights, encoder.get());
     return architecture().graph().add(file, bands);
   }
 
   private String spectrogram(OnnxGraph graph, String clips) {
-    return new LogMel(graph).of(equallyLoud(graph, heard(graph, clips)));
+    return new LogMelSpectrogram(graph).of(equallyLoud(graph, heard(graph, clips)));
   }
 
   /** Another microphone or distance changes the level, but not the class. */
   private static String equallyLoud(OnnxGraph graph, String clips) {
     String peaks = graph.apply("ReduceMax", graph.apply("Abs", clips), graph.integers(1));
-    String least = graph.number(QUIETEST_PEAK);
+    String least = graph.scalar(QUIETEST_PEAK);
     return graph.apply("Div", clips, graph.apply("Max", peaks, least));
   }
 

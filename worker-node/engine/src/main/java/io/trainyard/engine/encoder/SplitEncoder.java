@@ -1,7 +1,7 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.engine.graph.SafetensorsFile;
 import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
 import java.util.List;
@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** An {@link Embedding} in two parts: a frozen trunk, and a tail whose {@link Adapters} learn. */
+/**
+ * An {@link Embedding} in two parts: a frozen trunk, and a tail whose {@link LoraAdapters} learn.
+ */
 public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncoder {
   /** Empty if the embedding cannot be fine-tuned. */
   static Optional<SplitEncoder> of(Embedding embedding) {
@@ -33,10 +35,10 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
   int trunkSize();
 
   /** How many tokens the tail finds in these numbers. */
-  int tokens(float[] ofTrunk);
+  int tokenCount(float[] ofTrunk);
 
   /** The part of the encoder's operations that the tail has. */
-  double tailShare();
+  double tailFraction();
 
   /**
    * Whether the tail gives zero for this input of the head, whose weights must then be zero, too.
@@ -55,16 +57,16 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
   Tail tail();
 
   /** The tokens of each text or picture of an item, as they enter the tail. */
-  List<float[]> sequences(float[] ofTrunk, TensorFile weights);
+  List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights);
 
   /** How many of the trunk's first numbers go straight to the head, before the embeddings. */
-  default int plainNumbers() {
+  default int tabularSize() {
     return 0;
   }
 
   /**
-   * What a {@link Transformer} needs beside the linear layers that have {@link Adapters}, by the
-   * names in the file of weights.
+   * What a {@link Transformer} needs beside the linear layers that have {@link LoraAdapters}, by
+   * the names in the file of weights.
    *
    * @param scales for some linear layers, the tensor that multiplies their outputs
    */

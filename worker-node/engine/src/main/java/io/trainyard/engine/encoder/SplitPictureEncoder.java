@@ -1,7 +1,7 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.engine.graph.SafetensorsFile;
 import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,13 +23,13 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   }
 
   @Override
-  public int tokens(float[] ofTrunk) {
+  public int tokenCount(float[] ofTrunk) {
     return ofTrunk.length / whole.size();
   }
 
   /** The last block does little. */
   @Override
-  public double tailShare() {
+  public double tailFraction() {
     return 1 - Dinov2Graph.FROZEN_BLOCKS / (Dinov2Graph.BLOCKS - 1.0);
   }
 
@@ -59,11 +59,11 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   }
 
   @Override
-  public List<float[]> sequences(float[] ofTrunk, TensorFile weights) {
+  public List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights) {
     return List.of(ofTrunk);
   }
 
-  private Dinov2Graph layers(SafetensorsFile file) {
+  private Dinov2Graph layers(GraphWeights file) {
     return new Dinov2Graph(file, whole.scaled(0), whole.scaled(1));
   }
 }

@@ -2,7 +2,7 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.engine.graph.SafetensorsFile;
 import io.trainyard.simd.transformer.Transformer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public int tokens(float[] ofTrunk) {
+  public int tokenCount(float[] ofTrunk) {
     return (int) IntStream.range(firstId(0), ofTrunk.length).filter(at -> ofTrunk[at] >= 0).count();
   }
 
@@ -40,7 +40,7 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public double tailShare() {
+  public double tailFraction() {
     return 1;
   }
 
@@ -85,12 +85,12 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public int plainNumbers() {
+  public int tabularSize() {
     return firstId(0);
   }
 
   @Override
-  public List<float[]> sequences(float[] ofTrunk, TensorFile weights) {
+  public List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights) {
     return IntStream.range(0, whole.table().texts().size())
         .mapToObj(text -> IntStream.range(firstId(text), firstId(text + 1)))
         .map(places -> places.map(at -> (int) ofTrunk[at]).takeWhile(id -> id >= 0).toArray())
@@ -99,7 +99,7 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   /** The vocabulary stays in its file, because it can take 400 MB. */
-  private float[] embed(int[] ids, TensorFile weights) {
+  private float[] embed(int[] ids, SafetensorsFile weights) {
     int width = encoder.embeddingSize();
     float[] tokens = weights.readRows(BertGraph.WORDS, width, ids);
     float[] type = weights.readRows(BertGraph.TYPES, width, 0);

@@ -122,7 +122,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     if (encoder.isEmpty()) {
       return List.of();
     }
-    SafetensorsFile file = SafetensorsFile.containedIn(graph, weights, encoder.get());
+    GraphWeights file = GraphWeights.containedIn(graph, weights, encoder.get());
     return tokens.stream().map(ids -> SentenceEncoder.add(encoder.get(), file, ids)).toList();
   }
 }

@@ -13,12 +13,12 @@ public interface WeightsSource {
   Path path(WeightsFile file) throws IOException;
 
   /** What is to be merged into the weights of the files. */
-  default Optional<Adapters> adapters() {
+  default Optional<LoraAdapters> adapters() {
     return Optional.empty();
   }
 
   /** The same files for a model that may be fine-tuned. */
-  default WeightsSource with(@Nullable Adapters learned) {
+  default WeightsSource with(@Nullable LoraAdapters learned) {
     WeightsSource files = this;
     return new WeightsSource() {
       @Override
@@ -27,7 +27,7 @@ public interface WeightsSource {
       }
 
       @Override
-      public Optional<Adapters> adapters() {
+      public Optional<LoraAdapters> adapters() {
         return Optional.ofNullable(learned);
       }
     };

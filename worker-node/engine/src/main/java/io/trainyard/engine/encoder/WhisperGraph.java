@@ -23,11 +23,11 @@ final class WhisperGraph {
   private static final String ENCODER = "model.encoder.";
   private static final List<String> PROJECTIONS = List.of(".q_proj", ".k_proj", ".v_proj");
 
-  private final SafetensorsFile weights;
+  private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
 
-  private WhisperGraph(SafetensorsFile weights) {
+  private WhisperGraph(GraphWeights weights) {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);
@@ -83,6 +83,6 @@ final class WhisperGraph {
 
   private String meanToken(String tokens) {
     String mean = graph.reshape(graph.apply("ReduceMean", tokens, graph.integers(1)), -1, WIDTH);
-    return layers.withLength(mean, Math.sqrt(WIDTH));
+    return layers.l2Normalize(mean, Math.sqrt(WIDTH));
   }
 }

@@ -82,7 +82,7 @@ public final class OnnxGraph {
   }
 
   public String cast(String tensor, TensorType type) {
-    return add("Cast", List.of(tensor), OnnxAttribute.of("to", type.number()));
+    return add("Cast", List.of(tensor), OnnxAttribute.of("to", type.code()));
   }
 
   public String reshape(String tensor, long... shape) {
@@ -144,7 +144,7 @@ public final class OnnxGraph {
   }
 
   /** Adds one float. */
-  public String number(double value) {
+  public String scalar(double value) {
     return floats(List.of(), (float) value);
   }
 
@@ -186,7 +186,7 @@ public final class OnnxGraph {
   private TensorProto.Builder addConstant(TensorType type, List<Integer> shape) {
     TensorProto.Builder tensor = graph.addInitializerBuilder().setName(unique("constant"));
     shape.forEach(tensor::addDims);
-    return tensor.setDataType(type.number());
+    return tensor.setDataType(type.code());
   }
 
   private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
@@ -203,7 +203,7 @@ public final class OnnxGraph {
       }
     }
     ValueInfoProto.Builder value = ValueInfoProto.newBuilder().setName(name);
-    value.getTypeBuilder().getTensorTypeBuilder().setElemType(type.number()).setShape(dimensions);
+    value.getTypeBuilder().getTensorTypeBuilder().setElemType(type.code()).setShape(dimensions);
     return value.build();
   }
 

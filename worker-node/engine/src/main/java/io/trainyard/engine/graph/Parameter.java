@@ -15,7 +15,7 @@ public record Parameter(String name, int rows, int columns) {
   }
 
   /** Cuts a flat tensor into one for each parameter; by name, in their order. */
-  public static Map<String, String> cut(OnnxGraph graph, String flat, List<Parameter> all) {
+  public static Map<String, String> split(OnnxGraph graph, String flat, List<Parameter> all) {
     Map<String, String> tensors = new LinkedHashMap<>();
     long first = 0;
     for (Parameter parameter : all) {

@@ -11,13 +11,13 @@ public enum TensorType {
   DOUBLE(DataType.DOUBLE_VALUE),
   BOOL(DataType.BOOL_VALUE);
 
-  private final int number;
+  private final int code;
 
-  TensorType(int number) {
-    this.number = number;
+  TensorType(int code) {
+    this.code = code;
   }
 
-  public int number() {
-    return number;
+  public int code() {
+    return code;
   }
 }

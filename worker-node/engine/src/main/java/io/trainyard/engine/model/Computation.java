@@ -7,7 +7,7 @@ import io.trainyard.data.item.Batch;
 import org.jspecify.annotations.Nullable;
 
 /** Computes with the parameters and the optimizer's state of a DL4J network. Not thread-safe. */
-sealed interface Computation permits SimdComputation, Dl4jComputation, AdapterComputation {
+sealed interface Computation permits SimdComputation, Dl4jComputation, LoraComputation {
   /** Restores DL4J's order of the numbers, which holds until the next step. */
   ParameterStore parameterStore();
 

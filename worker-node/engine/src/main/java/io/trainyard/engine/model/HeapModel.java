@@ -3,7 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.architecture.DenseArchitecture;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.vectors.SharedThreads;
@@ -40,7 +40,7 @@ public final class HeapModel implements PredictingModel {
   private final List<float[]> parameters;
   private final List<BlendedTrees> trees;
   private final @Nullable NoveltyDetector familiarity;
-  private final @Nullable Adapters adapters;
+  private final @Nullable LoraAdapters adapters;
 
   private final Queue<Single> waiting = new ConcurrentLinkedQueue<>();
 
@@ -62,7 +62,7 @@ public final class HeapModel implements PredictingModel {
       List<float[]> parameters,
       List<BlendedTrees> trees,
       @Nullable NoveltyDetector familiarity,
-      @Nullable Adapters adapters) {
+      @Nullable LoraAdapters adapters) {
     this.provenance = provenance;
     this.layout = provenance.layout();
     this.featureOrder = layout.featureOrder();
@@ -89,7 +89,7 @@ public final class HeapModel implements PredictingModel {
   }
 
   @Override
-  public @Nullable Adapters adapters() {
+  public @Nullable LoraAdapters adapters() {
     return adapters;
   }
 

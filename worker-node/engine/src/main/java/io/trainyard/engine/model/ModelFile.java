@@ -5,7 +5,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.archive.StoredZipWriter;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
@@ -73,7 +73,8 @@ public final class ModelFile {
   }
 
   private static void addArrays(
-      List<Network> networks, @Nullable Adapters adapters, StoredZipWriter zip) throws IOException {
+      List<Network> networks, @Nullable LoraAdapters adapters, StoredZipWriter zip)
+      throws IOException {
     for (int i = 0; i < networks.size(); i++) {
       FloatArray parameters = networks.get(i).liveParameters();
       zip.add(coefficients(i), out -> Nd4jArrayCodec.write(parameters, out));
@@ -119,7 +120,7 @@ public final class ModelFile {
   }
 
   /** Null unless the model is fine-tuned. */
-  public static @Nullable Adapters readAdapters(Path file) throws IOException {
+  public static @Nullable LoraAdapters readAdapters(Path file) throws IOException {
     return ModelFileReader.read(
             file,
             zip ->

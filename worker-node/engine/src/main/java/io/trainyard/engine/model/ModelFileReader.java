@@ -14,7 +14,7 @@ import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.trees.BlendedTrees;
 import java.io.BufferedInputStream;
@@ -69,11 +69,12 @@ final class ModelFileReader {
         adapters(zip, provenance));
   }
 
-  static @Nullable Adapters adapters(ZipFile zip, ModelProvenance provenance) throws IOException {
+  static @Nullable LoraAdapters adapters(ZipFile zip, ModelProvenance provenance)
+      throws IOException {
     Optional<Encoder> encoder = provenance.tunedEncoder();
     return encoder.isEmpty()
         ? null
-        : new Adapters(
+        : new LoraAdapters(
             encoder.get(), array(zip, ModelFile.ADAPTERS, provenance.adapterParameterCount()));
   }
 
@@ -215,7 +216,7 @@ final class ModelFileReader {
     Objects.checkIndex(network, provenance.networkCount());
     int parameters = Math.toIntExact(provenance.layout().parameterCount());
     FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
-    Adapters adapters = adapters(zip, provenance);
+    LoraAdapters adapters = adapters(zip, provenance);
     if (adapters != null) {
       coefficients = FloatArray.joined(List.of(coefficients, adapters.values()));
     }

@@ -11,8 +11,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.targets.Calibration;
@@ -178,7 +178,7 @@ public record ModelProvenance(
   /** 0 unless the encoder is fine-tuned. */
   public int adapterParameterCount() {
     return tunedEncoder()
-        .map(encoder -> Parameter.sizeOf(Adapters.parametersOf(encoder)))
+        .map(encoder -> Parameter.sizeOf(LoraAdapters.parametersOf(encoder)))
         .orElse(0);
   }
 

@@ -68,7 +68,7 @@ public final class Network implements TrainableNetwork {
         new Network(
             layout,
             settings,
-            head -> Optional.of(new AdapterComputation(head, layout, settings, encoder)));
+            head -> Optional.of(new LoraComputation(head, layout, settings, encoder)));
   }
 
   /** A network that computes with DL4J's own layers; tests compare against it. */
@@ -159,7 +159,7 @@ public final class Network implements TrainableNetwork {
   /** Creates an empty batch for this network. */
   public Batch newBatch(int capacity) {
     return new Batch(
-        capacity, computation instanceof AdapterComputation ? new int[1] : layout.featureOrder());
+        capacity, computation instanceof LoraComputation ? new int[1] : layout.featureOrder());
   }
 
   /**

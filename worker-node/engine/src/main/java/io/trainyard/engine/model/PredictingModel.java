@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
   @Nullable NoveltyDetector familiarity();
 
   /** Null unless the encoder is fine-tuned. */
-  @Nullable Adapters adapters();
+  @Nullable LoraAdapters adapters();
 
   /** How many items go through the network together; fewer if they are large. */
   int batchSize();

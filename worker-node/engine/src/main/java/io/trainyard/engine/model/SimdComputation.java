@@ -6,7 +6,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
-import io.trainyard.simd.SimdNetwork.LearningMemory;
+import io.trainyard.simd.SimdNetwork.TrainingBuffers;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.lang.ref.SoftReference;
 import java.nio.FloatBuffer;
@@ -78,9 +78,9 @@ final class SimdComputation implements Computation {
   public StepResult trainStep(Batch batch, StepSettings settings) {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // First, because it may move the parameters.
-    LearningMemory memory = memory();
+    TrainingBuffers memory = memory();
     learning = layers();
-    learning.learn(
+    learning.trainStep(
         batch.features(),
         batch.items(),
         settings.seed(),
@@ -104,12 +104,12 @@ final class SimdComputation implements Computation {
         groups.all());
   }
 
-  private LearningMemory memory() {
+  private TrainingBuffers memory() {
     FloatBuffer state = numbers.optimizerState().buffer();
     if (gradient == null) {
       gradient = ParameterStore.of(network.getFlattenedGradients()).buffer();
     }
-    return new LearningMemory(state, gradient);
+    return new TrainingBuffers(state, gradient);
   }
 
   private SimdNetwork layers() {

@@ -54,7 +54,7 @@ final class SimdLayers {
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
     List<Integer> filters = leadingFilters(layers);
     if (!filters.isEmpty()) {
-      builder.addConvolutions(filters);
+      builder.addConv2dBlocks(filters);
     }
     for (Layer layer : layers.subList(2 * filters.size(), layers.size())) {
       if (!add(layer, builder)) {
@@ -62,7 +62,7 @@ final class SimdLayers {
       }
     }
     if (samplesBackward) {
-      builder.sampleBackwardPasses();
+      builder.useImportanceSampling();
     }
     return Optional.of(builder.build(SharedThreads.INSTANCE));
   }
@@ -86,13 +86,13 @@ final class SimdLayers {
     if (layer instanceof LSTM lstm) {
       builder.addLstm(Math.toIntExact(lstm.getNOut()), outer instanceof LastTimeStep);
     } else if (layer instanceof Convolution1DLayer convolution) {
-      builder.addTimeConvolution(
+      builder.addConv1d(
           Math.toIntExact(convolution.getNOut()),
           convolution.getKernelSize()[0],
           convolution.getStride()[0]);
     } else if (layer instanceof GlobalPoolingLayer pooling
         && pooling.getPoolingType() == PoolingType.MAX) {
-      builder.addMaximumOverTime();
+      builder.addGlobalMaxPool1d();
     } else if (layer instanceof DenseLayer dense
         && dense.getActivationFn() instanceof ActivationReLU) {
       builder.addDense(Math.toIntExact(dense.getNOut()), true);
@@ -100,10 +100,10 @@ final class SimdLayers {
       builder.addDense(Math.toIntExact(dense.getNOut()), false);
       return addActivation(dense.getActivationFn(), builder);
     } else if (layer instanceof ElementWiseMultiplicationLayer scales) {
-      builder.addScales(!scales.getRegularization().isEmpty());
+      builder.addScale(!scales.getRegularization().isEmpty());
       return addActivation(scales.getActivationFn(), builder);
     } else if (layer instanceof Upsampling2D copies) {
-      builder.addCopies(copies.getSize()[1]);
+      builder.addRepeat(copies.getSize()[1]);
     } else if (layer instanceof OutputLayer output) {
       // The target applies the activation.
       builder.addDense(Math.toIntExact(output.getNOut()), false);

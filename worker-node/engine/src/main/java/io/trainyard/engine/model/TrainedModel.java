@@ -4,7 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.trees.BlendedTrees;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class TrainedModel implements PredictingModel {
   private final ModelProvenance provenance;
   private final byte @Nullable [] assessment;
   private final @Nullable NoveltyDetector familiarity;
-  private final @Nullable Adapters adapters;
+  private final @Nullable LoraAdapters adapters;
 
   /**
    * Creates a model that owns the networks.
@@ -58,7 +58,7 @@ public final class TrainedModel implements PredictingModel {
       ModelProvenance provenance,
       byte @Nullable [] assessment,
       @Nullable NoveltyDetector familiarity,
-      @Nullable Adapters adapters) {
+      @Nullable LoraAdapters adapters) {
     if (networks.stream().map(Network::layout).distinct().count() != 1) {
       throw new IllegalArgumentException("a model has networks of one layout");
     }
@@ -93,7 +93,7 @@ public final class TrainedModel implements PredictingModel {
       }
       FloatArray values = FloatArray.allocate(provenance.adapterParameterCount());
       parameters.readInto(values);
-      return model.with(new Adapters(provenance.tunedEncoder().orElseThrow(), values));
+      return model.with(new LoraAdapters(provenance.tunedEncoder().orElseThrow(), values));
     } catch (IOException | RuntimeException e) {
       networks.forEach(Network::release);
       throw e;
@@ -170,7 +170,7 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** The same networks, not copies, behind a fine-tuned encoder. */
-  private TrainedModel with(Adapters learned) {
+  private TrainedModel with(LoraAdapters learned) {
     return new TrainedModel(networks, trees, provenance, assessment, familiarity, learned);
   }
 
@@ -245,7 +245,7 @@ public final class TrainedModel implements PredictingModel {
   }
 
   @Override
-  public @Nullable Adapters adapters() {
+  public @Nullable LoraAdapters adapters() {
     return adapters;
   }
 

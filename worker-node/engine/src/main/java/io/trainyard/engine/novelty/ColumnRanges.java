@@ -159,7 +159,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     return graph.apply(
         "Or",
         graph.apply(
-            "Greater", graph.rowSums(graph.cast(beyond, TensorType.FLOAT)), graph.number(0)),
-        graph.apply("Less", knownWords, graph.number(closedColumns)));
+            "Greater", graph.rowSums(graph.cast(beyond, TensorType.FLOAT)), graph.scalar(0)),
+        graph.apply("Less", knownWords, graph.scalar(closedColumns)));
   }
 }

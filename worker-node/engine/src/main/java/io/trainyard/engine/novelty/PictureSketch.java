@@ -98,6 +98,6 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
     return graph.apply(
         "Mul",
         graph.apply("ReduceSum", steps, graph.integers(1)),
-        graph.number(EDGE_WEIGHT / channels));
+        graph.scalar(EDGE_WEIGHT / channels));
   }
 }

@@ -48,7 +48,7 @@ public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
     String lengths =
         graph.apply("ReduceSum", graph.apply("Mul", points, points), graph.integers(1));
     String near =
-        graph.apply("LessOrEqual", graph.apply("Add", products, lengths), graph.number(limit));
-    return graph.apply("Less", graph.rowSums(graph.cast(near, TensorType.FLOAT)), graph.number(1));
+        graph.apply("LessOrEqual", graph.apply("Add", products, lengths), graph.scalar(limit));
+    return graph.apply("Less", graph.rowSums(graph.cast(near, TensorType.FLOAT)), graph.scalar(1));
   }
 }

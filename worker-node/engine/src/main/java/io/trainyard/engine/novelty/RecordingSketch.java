@@ -66,7 +66,7 @@ public record RecordingSketch(int channels, int steps) implements NoveltyFeature
           graph.apply(
               "Sub", graph.slice(values, 2, lag, steps), graph.slice(values, 2, 0, steps - lag));
       String change = graph.apply("GlobalAveragePool", graph.apply("Abs", changes));
-      parts.add(graph.apply("Log", graph.apply("Add", change, graph.number(MIN_CHANGE))));
+      parts.add(graph.apply("Log", graph.apply("Add", change, graph.scalar(MIN_CHANGE))));
     }
     return graph.apply("Flatten", graph.concat(2, parts));
   }

@@ -81,9 +81,9 @@ final class OnnxConverter {
     if (temperature == null) {
       return answers;
     }
-    String positive = graph.apply("Max", answers, graph.number(TemperatureScaling.MIN_PROBABILITY));
+    String positive = graph.apply("Max", answers, graph.scalar(TemperatureScaling.MIN_PROBABILITY));
     String sums = graph.apply("Log", positive);
-    return graph.apply("Softmax", graph.apply("Div", sums, graph.number(temperature.floatValue())));
+    return graph.apply("Softmax", graph.apply("Div", sums, graph.scalar(temperature.floatValue())));
   }
 
   /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */

@@ -29,10 +29,10 @@ public record MultiLabelExport(List<String> labels, Calibration calibration) imp
   }
 
   private String calibrated(OnnxGraph graph, String answers) {
-    String least = graph.number(PlattScaling.MIN_PROBABILITY);
-    String most = graph.number(1 - PlattScaling.MIN_PROBABILITY);
+    String least = graph.scalar(PlattScaling.MIN_PROBABILITY);
+    String most = graph.scalar(1 - PlattScaling.MIN_PROBABILITY);
     String has = graph.apply("Clip", answers, least, most);
-    String lacks = graph.apply("Sub", graph.number(1), has);
+    String lacks = graph.apply("Sub", graph.scalar(1), has);
     String odds = graph.apply("Log", graph.apply("Div", has, lacks));
     String sloped = graph.apply("Mul", odds, each(graph, PlattScaling::slope));
     return graph.apply("Sigmoid", graph.apply("Add", sloped, each(graph, PlattScaling::offset)));

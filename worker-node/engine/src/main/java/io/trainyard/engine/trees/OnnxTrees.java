@@ -47,7 +47,7 @@ public final class OnnxTrees {
   }
 
   private static String times(OnnxGraph graph, String answers, float weight) {
-    return graph.apply("Mul", answers, graph.number(weight));
+    return graph.apply("Mul", answers, graph.scalar(weight));
   }
 
   private String add(OnnxGraph graph, String items) {

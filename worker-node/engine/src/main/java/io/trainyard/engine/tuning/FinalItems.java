@@ -36,20 +36,20 @@ public record FinalItems(TunableEncoder encoder, int firstTested, int tested, in
   }
 
   /** For a helper: the answers for consecutive indices, one after the other. */
-  public float[] answer(float[] parameters, int first, int count) {
+  public float[] evaluate(float[] parameters, int first, int count) {
     encoder.setParameters(parameters);
-    FloatBuffer all = FloatBuffer.allocate(count * encoder.answerSize());
+    FloatBuffer all = FloatBuffer.allocate(count * encoder.outputRowSize());
     int[] positions =
         IntStream.range(first, first + count)
             .map(index -> index < tested ? firstTested + index : index - tested)
             .toArray();
-    Stream.of(encoder.answers(positions)).forEach(all::put);
+    Stream.of(encoder.evaluate(positions)).forEach(all::put);
     return all.array();
   }
 
   /** For the owner, whose encoder then computes only the indices that the helpers lack. */
   public void takeFrom(IntFunction<Optional<float[]>> helpers) {
-    encoder.takeAnswersFrom(position -> indexOf(position).flatMap(helpers::apply));
+    encoder.useRemoteOutputs(position -> indexOf(position).flatMap(helpers::apply));
   }
 
   private Optional<Integer> indexOf(int position) {

@@ -1,12 +1,12 @@
 package io.trainyard.engine.tuning;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.graph.Parameter;
-import io.trainyard.engine.graph.TensorFile;
-import io.trainyard.simd.transformer.AdaptedLinear;
+import io.trainyard.engine.graph.SafetensorsFile;
 import io.trainyard.simd.transformer.LayerNorm;
+import io.trainyard.simd.transformer.LoraLinear;
 import io.trainyard.simd.transformer.Transformer;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class LoadedTail implements AutoCloseable {
   private final Transformer transformer;
 
   /** The adapters begin at this index of the parameters. */
-  LoadedTail(SplitEncoder encoder, TensorFile file, int first) {
+  LoadedTail(SplitEncoder encoder, SafetensorsFile file, int first) {
     SplitEncoder.Tail tail = encoder.tail();
     List<LayerNorm> norms =
         tail.norms().stream()
@@ -38,17 +38,17 @@ final class LoadedTail implements AutoCloseable {
     }
   }
 
-  private List<AdaptedLinear> layers(SplitEncoder encoder, TensorFile file, int first) {
-    List<AdaptedLinear> layers = new ArrayList<>();
+  private List<LoraLinear> layers(SplitEncoder encoder, SafetensorsFile file, int first) {
+    List<LoraLinear> layers = new ArrayList<>();
     Map<String, String> scales = encoder.tail().scales();
     int offset = first;
-    for (Parameter factor : Adapters.parametersOf(encoder.encoder())) {
-      if (factor.name().endsWith(Adapters.DOWN)) {
-        String name = factor.name().replace(Adapters.DOWN, "");
+    for (Parameter factor : LoraAdapters.parametersOf(encoder.encoder())) {
+      if (factor.name().endsWith(LoraAdapters.DOWN)) {
+        String name = factor.name().replace(LoraAdapters.DOWN, "");
         float[] bias = file.read(name + ".bias");
         float[] scale = scales.containsKey(name) ? file.read(scales.get(name)) : ones(bias.length);
         layers.add(
-            new AdaptedLinear(file.read(name + ".weight"), bias, scale, offset, this::allocate));
+            new LoraLinear(file.read(name + ".weight"), bias, scale, offset, this::allocate));
       }
       offset += factor.size();
     }

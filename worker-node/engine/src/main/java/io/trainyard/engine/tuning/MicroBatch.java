@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * the bits do not depend on the threads.
  *
  * @param items their places in the batch
- * @param trunk the row of each
+ * @param trunkOutputs the row of each
  */
 @SuppressWarnings("ArrayRecordComponent")
-record MicroBatch(int[] items, float[][] trunk) {
+record MicroBatch(int[] items, float[][] trunkOutputs) {
   /** With fewer, a product mostly waits for its weights to come from memory. */
   private static final int MIN_TOKENS = 176;
 

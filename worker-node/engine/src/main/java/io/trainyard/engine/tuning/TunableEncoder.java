@@ -6,8 +6,8 @@ import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.TemporaryFiles;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.graph.Parameter;
@@ -36,7 +36,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   private final IntFunction<ItemContent> items;
   private final RowCache ofTrunk;
-  private final AnswerCache answers;
+  private final OutputCache outputCache;
   private final Embedder trunk;
   private final TuningNetwork network;
   private IntFunction<Optional<float[]>> ofOthers = position -> Optional.empty();
@@ -53,12 +53,12 @@ public final class TunableEncoder implements AutoCloseable {
 
     this.items = items;
     this.ofTrunk = new RowCache(files.create(0), encoder.trunkSize());
-    this.answers = new AnswerCache(files.create(0), encoder, units.get(units.size() - 1));
+    this.outputCache = new OutputCache(files.create(0), encoder, units.get(units.size() - 1));
     try {
       this.trunk = encoder.openTrunk(weights);
     } catch (IOException | RuntimeException e) {
       try (ofTrunk;
-          answers) {
+          outputCache) {
         throw e;
       }
     }
@@ -96,33 +96,33 @@ public final class TunableEncoder implements AutoCloseable {
         .filter(at -> encoder.ignores(at % first.columns()))
         .forEach(at -> kept[at] = 0);
     return FloatArray.joined(
-        List.of(FloatArray.of(kept), Adapters.initial(encoder.encoder(), seed).values()));
+        List.of(FloatArray.of(kept), LoraAdapters.initial(encoder.encoder(), seed).values()));
   }
 
   public void setParameters(float[] values) {
     if (network.setParameters(values)) {
-      answers.rows().clear();
+      outputCache.rows().clear();
     }
   }
 
   /** The sums of the head's last layer for each item. */
-  public float[][] outputs(int[] positions) {
-    return Stream.of(answers(positions)).map(answers::outputs).toArray(float[][]::new);
+  public float[][] logits(int[] positions) {
+    return Stream.of(evaluate(positions)).map(outputCache::outputs).toArray(float[][]::new);
   }
 
   /**
    * The outputs and the {@link #features} of each item in one row, computed once for these
    * parameters.
    */
-  public float[][] answers(int[] positions) {
-    RowCache rows = answers.rows();
+  public float[][] evaluate(int[] positions) {
+    RowCache rows = outputCache.rows();
     for (int position : rows.missing(positions)) {
       ofOthers.apply(position).ifPresent(row -> rows.put(position, row));
     }
     int[] missing = rows.missing(positions);
     compute(
         missing,
-        network::answer,
+        network::evaluate,
         (part, found) -> {
           for (int i = 0; i < part.items().length; i++) {
             rows.put(missing[part.items()[i]], found.get(i));
@@ -131,15 +131,15 @@ public final class TunableEncoder implements AutoCloseable {
     return IntStream.of(positions).mapToObj(rows::get).toArray(float[][]::new);
   }
 
-  public int answerSize() {
-    return answers.size();
+  public int outputRowSize() {
+    return outputCache.size();
   }
 
   /**
-   * Takes the {@link #answers} of other computers, by position. From now on, answer only with their
-   * parameters.
+   * Takes the {@link #evaluate} of other computers, by position. From now on, answer only with
+   * their parameters.
    */
-  public void takeAnswersFrom(IntFunction<Optional<float[]>> others) {
+  public void useRemoteOutputs(IntFunction<Optional<float[]>> others) {
     ofOthers = others;
   }
 
@@ -164,17 +164,17 @@ public final class TunableEncoder implements AutoCloseable {
 
   /** What the head receives for an item that has been answered. */
   public float[] features(int position) {
-    return answers.features(position);
+    return outputCache.features(position);
   }
 
   /** The receiver gets the results in a fixed order, on the calling thread. */
   private <T> void compute(
       int[] positions, Function<MicroBatch, T> pass, BiConsumer<MicroBatch, T> receiver) {
-    int atOnce = network.mostAtOnce();
+    int atOnce = network.maxConcurrentMicroBatches();
     for (int first = 0; first < positions.length; first += ITEMS_AT_ONCE) {
       int[] some =
           Arrays.copyOfRange(positions, first, Math.min(positions.length, first + ITEMS_AT_ONCE));
-      List<MicroBatch> parts = MicroBatch.of(trunkRows(some), first, encoder::tokens);
+      List<MicroBatch> parts = MicroBatch.of(trunkRows(some), first, encoder::tokenCount);
       for (int from = 0; from < parts.size(); from += atOnce) {
         List<MicroBatch> wave = parts.subList(from, Math.min(parts.size(), from + atOnce));
         AtomicReferenceArray<T> results = new AtomicReferenceArray<>(wave.size());
@@ -186,7 +186,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   private float[][] trunkRows(int[] positions) {
     int[] missing = ofTrunk.missing(positions);
-    int atOnce = Math.min(ITEMS_AT_ONCE, Integer.highestOneBit(trunk.mostAtOnce()));
+    int atOnce = Math.min(ITEMS_AT_ONCE, Integer.highestOneBit(trunk.maxBatchSize()));
     for (int first = 0; first < missing.length; first += atOnce) {
       float[][] rows =
           trunk.embed(IntStream.of(missing).skip(first).limit(atOnce).mapToObj(items).toList());
@@ -206,7 +206,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   private void closeTrunk() throws IOException {
     try (ofTrunk;
-        answers) {
+        outputCache) {
       trunk.close();
     }
   }

@@ -1,11 +1,11 @@
 package io.trainyard.engine.tuning;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.encoder.Adapters;
+import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.graph.Parameter;
-import io.trainyard.engine.graph.TensorFile;
+import io.trainyard.engine.graph.SafetensorsFile;
 import io.trainyard.engine.vectors.SharedThreads;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -25,7 +25,7 @@ final class TuningNetwork implements AutoCloseable {
   private static final double HEAP_SHARE = 1 / 3.0;
 
   private final SplitEncoder encoder;
-  private final TensorFile weights;
+  private final SafetensorsFile weights;
   private final DenseHead head;
   private final LoadedTail tail;
   private final List<Parameter> parameters;
@@ -38,10 +38,10 @@ final class TuningNetwork implements AutoCloseable {
   TuningNetwork(SplitEncoder encoder, List<Integer> units, WeightsSource source)
       throws IOException {
     this.encoder = encoder;
-    this.weights = new TensorFile(source.path(encoder.encoder().files().get(0)));
+    this.weights = new SafetensorsFile(source.path(encoder.encoder().files().get(0)));
     this.head = new DenseHead(encoder, units);
     this.parameters =
-        Stream.of(head.parameters(), Adapters.parametersOf(encoder.encoder()))
+        Stream.of(head.parameters(), LoraAdapters.parametersOf(encoder.encoder()))
             .flatMap(List::stream)
             .toList();
 
@@ -56,7 +56,7 @@ final class TuningNetwork implements AutoCloseable {
    * How many micro-batches fit into the heap, each with its gradient. Further threads help with
    * their rows.
    */
-  int mostAtOnce() {
+  int maxConcurrentMicroBatches() {
     long each =
         TailPass.MAX_TOKENS * tail.transformer().bytesPerToken()
             + (long) Float.BYTES * values.length;
@@ -74,8 +74,8 @@ final class TuningNetwork implements AutoCloseable {
     return true;
   }
 
-  /** For each item, a row of the {@link AnswerCache}. */
-  List<float[]> answer(MicroBatch part) {
+  /** For each item, a row of the {@link OutputCache}. */
+  List<float[]> evaluate(MicroBatch part) {
     return withPass(
         pass ->
             forward(pass, part).stream()
@@ -91,14 +91,14 @@ final class TuningNetwork implements AutoCloseable {
   private List<Deque<float[]>> forward(TailPass pass, MicroBatch part) {
     List<float[]> embeddings =
         pass.forward(
-            Stream.of(part.trunk())
+            Stream.of(part.trunkOutputs())
                 .flatMap(row -> encoder.sequences(row, weights).stream())
                 .toList());
     int each = embeddings.size() / part.items().length;
     List<Deque<float[]>> items = new ArrayList<>();
     for (int i = 0; i < part.items().length; i++) {
       List<float[]> features = new ArrayList<>(embeddings.subList(i * each, (i + 1) * each));
-      features.add(0, Arrays.copyOf(part.trunk()[i], encoder.plainNumbers()));
+      features.add(0, Arrays.copyOf(part.trunkOutputs()[i], encoder.tabularSize()));
       items.add(head.forward(values, joined(features)));
     }
     return items;
@@ -112,7 +112,7 @@ final class TuningNetwork implements AutoCloseable {
     for (int i = 0; i < items.size(); i++) {
       loss.accept(items.get(i).getLast(), part.items()[i]);
       float[] error = head.backward(values, items.get(i), gradient);
-      for (int at = encoder.plainNumbers(); at < error.length; at += width) {
+      for (int at = encoder.tabularSize(); at < error.length; at += width) {
         errors.add(Arrays.copyOfRange(error, at, at + width));
       }
     }

@@ -128,8 +128,8 @@ class EmbeddingTest {
     ComputeThreads before = new ComputeThreads(16).install();
     try (Embedder usual = new RecordingEmbedding(3, 1000).open(new TinyWeights(folder));
         Embedder longest = new RecordingEmbedding(1, 100_000).open(new TinyWeights(folder))) {
-      assertThat(usual.mostAtOnce()).isGreaterThanOrEqualTo(16);
-      assertThat(longest.mostAtOnce()).isBetween(1, 15);
+      assertThat(usual.maxBatchSize()).isGreaterThanOrEqualTo(16);
+      assertThat(longest.maxBatchSize()).isBetween(1, 15);
     } finally {
       before.install().close();
     }

@@ -205,7 +205,7 @@ class PublishersCodeIT {
           .doubles(values.capacity(), -0.03, 0.03)
           .forEach(value -> values.put((float) value));
       own.setParameters(values.array());
-      own.answers(all);
+      own.evaluate(all);
       List<float[]> numbers =
           IntStream.of(all)
               .mapToObj(
@@ -229,9 +229,9 @@ class PublishersCodeIT {
 
       assertClose(
           own.parameters(), own.gradient(all, (outputs, item) -> {}), theirs.get("gradient"));
-      int size = Parameter.sizeOf(Adapters.parametersOf(split.encoder()));
-      Adapters adapters =
-          new Adapters(
+      int size = Parameter.sizeOf(LoraAdapters.parametersOf(split.encoder()));
+      LoraAdapters adapters =
+          new LoraAdapters(
               split.encoder(), FloatArray.of(values.array()).slice(values.capacity() - size, size));
       try (Embedder merged = new AdaptedEmbedding(whole, adapters).open(WEIGHTS)) {
         float[] served = merged.embed(items.subList(0, 1))[0];

@@ -44,7 +44,8 @@ class SoundEmbeddingTest {
 
     // 1,000 Hz are 15 of 45.2 mels.
     int loudest =
-        IntStream.range(0, LogMel.BANDS).reduce(0, (a, b) -> numbers[b] > numbers[a] ? b : a);
+        IntStream.range(0, LogMelSpectrogram.BANDS)
+            .reduce(0, (a, b) -> numbers[b] > numbers[a] ? b : a);
     assertThat(loudest).isEqualTo(26);
   }
 

@@ -21,10 +21,10 @@ class MicroBatchTest {
       List<Integer> seen = new ArrayList<>();
       for (MicroBatch part : MicroBatch.of(rows, 32, row -> row.length)) {
         for (int i = 0; i < part.items().length; i++) {
-          assertThat(part.trunk()[i]).isSameAs(rows[part.items()[i] - 32]);
+          assertThat(part.trunkOutputs()[i]).isSameAs(rows[part.items()[i] - 32]);
           seen.add(part.items()[i]);
         }
-        assertThat(Stream.of(part.trunk()).mapToInt(row -> row.length).sum())
+        assertThat(Stream.of(part.trunkOutputs()).mapToInt(row -> row.length).sum())
             .isLessThanOrEqualTo(TailPass.MAX_TOKENS);
       }
       assertThat(seen).hasSize(rows.length).doesNotHaveDuplicates();

@@ -156,14 +156,14 @@ class TunedTrainingIT {
               index ->
                   index == 0
                       ? Optional.empty()
-                      : Optional.of(ofHelper.answer(parameters, index, 1)));
+                      : Optional.of(ofHelper.evaluate(parameters, index, 1)));
 
-      float[][] helped = owner.answers(all);
+      float[][] helped = owner.evaluate(all);
 
       assertThat(computed).containsExactlyInAnyOrder(2, 3, 4, 5);
       try (TunableEncoder alone = open(TunedTrainingIT::item)) {
         alone.setParameters(parameters);
-        float[][] expected = alone.answers(all);
+        float[][] expected = alone.evaluate(all);
         IntStream.of(all)
             .forEach(at -> assertThat(helped[at]).containsExactly(expected[at], within(1e-4f)));
       }

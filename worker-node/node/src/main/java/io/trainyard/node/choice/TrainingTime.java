@@ -69,7 +69,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   /** Without the embeddings of the frozen encoder. Helpers share only the training items. */
   long ofFineTuning(Hyperparameters settings) {
     SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
-    double passes = 1 + encoder.tailShare() * (PASSES_OF_A_STEP * settings.epochs() - 1);
+    double passes = 1 + encoder.tailFraction() * (PASSES_OF_A_STEP * settings.epochs() - 1);
     ClusterThreads threads = cluster.threads();
     long learned = data.view().trainingItems();
     return 2 * OTHER_SECONDS

@@ -144,7 +144,7 @@ public final class EncodedDataset implements SharedJobs {
     Embedder loaded = embedder(step);
     var unused =
         StoppableWork.map(
-            portions.size(), loaded.mostAtOnce(), step, i -> encode(portions.get(i), loaded));
+            portions.size(), loaded.maxBatchSize(), step, i -> encode(portions.get(i), loaded));
   }
 
   /** The thread that completes a job stores it, while the others go on. */

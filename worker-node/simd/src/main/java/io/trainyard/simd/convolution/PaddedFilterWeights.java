@@ -1,6 +1,6 @@
 package io.trainyard.simd.convolution;
 
-import static io.trainyard.simd.convolution.ConvolutionShape.SIDE;
+import static io.trainyard.simd.convolution.Conv2dShape.KERNEL_SIZE;
 import static io.trainyard.simd.convolution.WeightedPatches.STRIP;
 
 import io.trainyard.simd.AlignedFloats;
@@ -19,16 +19,16 @@ final class PaddedFilterWeights {
 
   private final int firstWeight;
 
-  PaddedFilterWeights(ConvolutionShape shape) {
-    this.row = ((shape.patchRow() - 1) / STRIP + 1) * STRIP;
-    this.length = shape.filters() * SIDE * row;
-    this.indexes = new int[shape.filters() * shape.weights()];
+  PaddedFilterWeights(Conv2dShape shape) {
+    this.row = ((shape.patchRowSize() - 1) / STRIP + 1) * STRIP;
+    this.length = shape.outChannels() * KERNEL_SIZE * row;
+    this.indexes = new int[shape.outChannels() * shape.patchSize()];
     this.firstWeight = shape.firstWeight(0);
     int[] order = shape.weightOrder();
-    for (int filter = 0; filter < shape.filters(); filter++) {
+    for (int filter = 0; filter < shape.outChannels(); filter++) {
       for (int i = 0; i < order.length; i++) {
         indexes[filter * order.length + order[i]] =
-            start(filter) + i / shape.patchRow() * row + i % shape.patchRow();
+            start(filter) + i / shape.patchRowSize() * row + i % shape.patchRowSize();
       }
     }
   }
@@ -47,7 +47,7 @@ final class PaddedFilterWeights {
   }
 
   int start(int filter) {
-    return filter * SIDE * row;
+    return filter * KERNEL_SIZE * row;
   }
 
   /** Takes the weights from the convolution's parameters, which start at an index. */

@@ -7,23 +7,28 @@ import java.util.List;
  *
  * @param iteration the number of steps before this one
  * @param l2 the share of each weight that is added to its gradient
- * @param decay the share of each weight that is subtracted from it, multiplied by the rate
+ * @param decoupledDecay the share of each weight that is subtracted from it, multiplied by the rate
  * @param groups all parameters, in their order
- * @param weight multiplies the mean gradient of the batch
+ * @param batchWeight multiplies the mean gradient of the batch
  */
 public record OptimizerStep(
     Rule rule,
     double learningRate,
     long iteration,
     double l2,
-    double decay,
+    double decoupledDecay,
     List<Group> groups,
-    double weight) {
+    double batchWeight) {
 
   /** A step whose batch counts in full. */
   public OptimizerStep(
-      Rule rule, double learningRate, long iteration, double l2, double decay, List<Group> groups) {
-    this(rule, learningRate, iteration, l2, decay, groups, 1);
+      Rule rule,
+      double learningRate,
+      long iteration,
+      double l2,
+      double decoupledDecay,
+      List<Group> groups) {
+    this(rule, learningRate, iteration, l2, decoupledDecay, groups, 1);
   }
 
   /**

@@ -3,22 +3,22 @@ package io.trainyard.simd.tile;
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.INDEX;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.tile.Tile.DEPTH;
-import static io.trainyard.simd.tile.Tile.WIDTH;
+import static io.trainyard.simd.tile.GemmTile.DEPTH;
+import static io.trainyard.simd.tile.GemmTile.WIDTH;
 
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for a {@link Tile} that is two vectors wide. Its sums and factors fill 14 of
- * the 16 registers of AVX2.
+ * The innermost loop for a {@link GemmTile} that is two vectors wide. Its sums and factors fill 14
+ * of the 16 registers of AVX2.
  */
 final class NarrowTileProduct {
   private NarrowTileProduct() {}
 
-  static void compute(Tile tile, int row) {
+  static void compute(GemmTile tile, int row) {
     float[] panel = tile.panels;
     int at = tile.panelStart & INDEX;
-    int depth = tile.depth & Tile.DEPTH_MASK;
+    int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
     int from = (row * DEPTH) & INDEX;
     int column = tile.resultColumn & INDEX;

@@ -3,8 +3,8 @@ package io.trainyard.simd.tile;
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.INDEX;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.tile.Tile.DEPTH;
-import static io.trainyard.simd.tile.Tile.WIDTH;
+import static io.trainyard.simd.tile.GemmTile.DEPTH;
+import static io.trainyard.simd.tile.GemmTile.WIDTH;
 
 import jdk.incubator.vector.FloatVector;
 
@@ -15,10 +15,10 @@ import jdk.incubator.vector.FloatVector;
 final class TallTileProduct {
   private TallTileProduct() {}
 
-  static void compute(Tile tile, int row) {
+  static void compute(GemmTile tile, int row) {
     float[] panel = tile.panels;
     int at = tile.panelStart & INDEX;
-    int depth = tile.depth & Tile.DEPTH_MASK;
+    int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
     int from = (row * DEPTH) & INDEX;
     int column = tile.resultColumn & INDEX;

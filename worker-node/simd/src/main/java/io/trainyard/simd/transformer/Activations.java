@@ -35,7 +35,7 @@ final class Activations {
   }
 
   /** The matrix of a layer, or a {@link Shared} one. */
-  Matrix of(Object owner, int width) {
+  Matrix matrix(Object owner, int width) {
     return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokens, width);
   }
 

@@ -1,8 +1,8 @@
 package io.trainyard.simd.transformer;
 
+import io.trainyard.simd.MatMul;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.Matrix.Block;
-import io.trainyard.simd.Panels;
 import io.trainyard.simd.Splitter;
 import io.trainyard.simd.Transposed;
 
@@ -25,7 +25,7 @@ record AttentionHead(Block queries, Block keys, Block values, int asking, int to
     Matrix errors = timesTransposed(values, error, Scratch.ofThread().scoreErrors);
     Softmax.backward(shares, errors, tokens, asking, scale());
     packed(error, asking).multiply(shares.whole(), tokens, values, false);
-    Panels ofKeys = Scratch.ofThread().keys;
+    MatMul ofKeys = Scratch.ofThread().keys;
     ofKeys.pack(keys, tokens, width, Splitter.NONE);
     packed(queries, asking).multiply(errors.whole(), tokens, keys, false);
     ofKeys.multiply(new Transposed(errors.whole()), asking, queries, false);
@@ -42,15 +42,15 @@ record AttentionHead(Block queries, Block keys, Block values, int asking, int to
   }
 
   private Matrix timesTransposed(Block ofKeys, Block ofQueries, Matrix result) {
-    Panels panels = Scratch.ofThread().panels;
+    MatMul panels = Scratch.ofThread().panels;
     panels.packTransposed(ofQueries, asking, width, Splitter.NONE);
     panels.multiply(ofKeys, tokens, result.reserve(tokens, asking).whole(), false);
     return result;
   }
 
   /** Valid until the next product is packed. */
-  private Panels packed(Block factor, int rows) {
-    Panels panels = Scratch.ofThread().panels;
+  private MatMul packed(Block factor, int rows) {
+    MatMul panels = Scratch.ofThread().panels;
     panels.pack(factor, rows, width, Splitter.NONE);
     return panels;
   }

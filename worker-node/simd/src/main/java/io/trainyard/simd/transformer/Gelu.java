@@ -23,7 +23,7 @@ final class Gelu {
   private Gelu() {}
 
   /** Writes the activations, and the slope of each. */
-  static void apply(float[] input, float[] output, float[] slopes, int length) {
+  static void forward(float[] input, float[] output, float[] slopes, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, input, i);
       FloatVector size = x.abs();

@@ -33,11 +33,11 @@ public final class LayerNorm {
   }
 
   Matrix output(Activations memory) {
-    return memory.of(this, width);
+    return memory.matrix(this, width);
   }
 
   Matrix forward(Activations memory, Tokens tokens, Matrix input) {
-    Matrix kept = memory.of(standardised, width + 1);
+    Matrix kept = memory.matrix(standardised, width + 1);
     Matrix output = output(memory);
     memory.forEachRow(
         tokens, width, row -> normalise(input.row(row), kept.row(row), output.row(row)));
@@ -54,7 +54,7 @@ public final class LayerNorm {
 
   /** Turns the error of the output into that of the input. */
   void backward(Activations memory, Tokens tokens, Matrix error) {
-    Matrix kept = memory.of(standardised, width + 1);
+    Matrix kept = memory.matrix(standardised, width + 1);
     memory.forEachRow(tokens, width, row -> backward(kept.row(row), error.row(row)));
   }
 

@@ -1,19 +1,19 @@
 package io.trainyard.simd.transformer;
 
 import io.trainyard.simd.AlignedFloats;
+import io.trainyard.simd.MatMul;
 import io.trainyard.simd.Matrix;
-import io.trainyard.simd.Panels;
-import io.trainyard.simd.tile.Tile;
+import io.trainyard.simd.tile.GemmTile;
 
 /** The working memory of a thread. It holds nothing from one piece of work to the next. */
 final class Scratch {
   private static final ThreadLocal<Scratch> OF_THREAD = ThreadLocal.withInitial(Scratch::new);
 
   final float[][] slices =
-      new float[AdaptedProduct.SLICES_AT_ONCE][AdaptedProduct.ROWS_AT_ONCE * Tile.DEPTH];
+      new float[LoraMatMul.SLICES_AT_ONCE][LoraMatMul.ROWS_AT_ONCE * GemmTile.DEPTH];
   final AlignedFloats panel = new AlignedFloats();
-  final Panels panels = new Panels();
-  final Panels keys = new Panels();
+  final MatMul panels = new MatMul();
+  final MatMul keys = new MatMul();
   final Matrix gradient = new Matrix();
   final Matrix slopes = new Matrix();
   final Matrix shares = new Matrix();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Half of a transformer's block. It reads the normalised state of all tokens, and adds to the state
  * of the wanted ones.
  */
-sealed interface Sublayer permits Attention, FeedForward {
+sealed interface Sublayer permits MultiHeadAttention, FeedForward {
   void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state);
 
   /**

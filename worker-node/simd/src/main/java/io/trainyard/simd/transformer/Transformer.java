@@ -12,7 +12,7 @@ public final class Transformer {
   final int width;
   final List<LayerNorm> norms;
   final List<Sublayer> sublayers = new ArrayList<>();
-  private final List<AdaptedLinear> layers;
+  private final List<LoraLinear> layers;
 
   public enum Style {
     /** A sublayer adds to the normalised state (post-norm). The result is the sum of all tokens. */
@@ -26,7 +26,7 @@ public final class Transformer {
    *     network
    * @param norms one before each half of a block, and one at the end
    */
-  public Transformer(Style style, int heads, List<AdaptedLinear> layers, List<LayerNorm> norms) {
+  public Transformer(Style style, int heads, List<LoraLinear> layers, List<LayerNorm> norms) {
     this.style = style;
     this.width = norms.get(0).width;
     this.norms = norms;
@@ -34,18 +34,18 @@ public final class Transformer {
     for (int i = 0; i < layers.size(); i += LAYERS_IN_BLOCK) {
       checkWidths(layers.subList(i, i + LAYERS_IN_BLOCK));
       sublayers.add(
-          new Attention(
+          new MultiHeadAttention(
               heads, layers.get(i), layers.get(i + 1), layers.get(i + 2), layers.get(i + 3)));
       sublayers.add(new FeedForward(layers.get(i + 4), layers.get(i + 5)));
     }
   }
 
   /** Nodes do not check the bounds of vectors. */
-  private void checkWidths(List<AdaptedLinear> block) {
-    int hidden = block.get(4).outputs;
+  private void checkWidths(List<LoraLinear> block) {
+    int hidden = block.get(4).outputSize;
     for (int i = 0; i < block.size(); i++) {
-      if (block.get(i).inputs != (i == 5 ? hidden : width)
-          || block.get(i).outputs != (i == 4 ? hidden : width)
+      if (block.get(i).inputSize != (i == 5 ? hidden : width)
+          || block.get(i).outputSize != (i == 4 ? hidden : width)
           || norms.stream().anyMatch(norm -> norm.width != width)) {
         throw new IllegalArgumentException("the layers do not fit tokens of " + width + " numbers");
       }

@@ -113,7 +113,7 @@ public final class TransformerPass {
 
   private Matrix load(List<float[]> sequences) {
     memory.begin(sequences.stream().mapToInt(tokens -> tokens.length / width).sum());
-    Matrix state = memory.of(Activations.Shared.STATE, width);
+    Matrix state = memory.matrix(Activations.Shared.STATE, width);
     rows.clear();
     int row = 0;
     for (float[] tokens : sequences) {
@@ -126,7 +126,7 @@ public final class TransformerPass {
   }
 
   private Matrix zeros(Activations.Shared name, Tokens tokens) {
-    Matrix matrix = memory.of(name, width);
+    Matrix matrix = memory.matrix(name, width);
     memory.forEachRow(tokens, width, row -> Arrays.fill(matrix.row(row), 0));
     return matrix;
   }

@@ -23,7 +23,7 @@ class ActivationFunctionsTest {
   void geluFollowsTheNormalDistribution(float x, double distribution) {
     float[] output = new float[16];
     float[] slopes = new float[16];
-    Gelu.apply(Arrays.copyOf(new float[] {x, Float.NaN}, 16), output, slopes, 2);
+    Gelu.forward(Arrays.copyOf(new float[] {x, Float.NaN}, 16), output, slopes, 2);
 
     double density = Math.exp(-x * x / 2) / Math.sqrt(2 * Math.PI);
     assertThat((double) output[0]).isCloseTo(x * distribution, within(2e-6));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import io.trainyard.simd.Backwards;
+import io.trainyard.simd.ReverseOrderThreads;
 import io.trainyard.simd.transformer.Transformer.Style;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class TransformerPassTest {
         float[] moved = adapters.clone();
         IntStream.range(0, own.length)
             .forEach(i -> moved[from + i] += (float) (step * own[i] / length));
-        layers.setAdapters(moved, new Backwards(1));
+        layers.setAdapters(moved, new ReverseOrderThreads(1));
         List<float[]> results = pass(layers, 1).forward(sequences);
         slope +=
             IntStream.range(0, 3).mapToDouble(i -> dot(results.get(i), errors.get(i))).sum()
@@ -88,7 +88,7 @@ class TransformerPassTest {
 
   @Test
   void layersOfOtherWidthsAreRefused() {
-    List<AdaptedLinear> block = Collections.nCopies(6, linear(WIDTH, HIDDEN));
+    List<LoraLinear> block = Collections.nCopies(6, linear(WIDTH, HIDDEN));
     List<LayerNorm> norms =
         Collections.nCopies(3, new LayerNorm(numbers(WIDTH, 1), numbers(WIDTH, 1), 1));
     assertThatIllegalArgumentException()
@@ -103,11 +103,11 @@ class TransformerPassTest {
   }
 
   private static TransformerPass pass(Transformer layers, int threads) {
-    return new TransformerPass(layers, new Backwards(threads));
+    return new TransformerPass(layers, new ReverseOrderThreads(threads));
   }
 
   private Transformer transformer(Style style) {
-    List<AdaptedLinear> linear =
+    List<LoraLinear> linear =
         IntStream.range(0, 12)
             .mapToObj(i -> linear(i % 6 == 5 ? HIDDEN : WIDTH, i % 6 == 4 ? HIDDEN : WIDTH))
             .toList();
@@ -117,15 +117,15 @@ class TransformerPassTest {
             .toList();
     Transformer layers = new Transformer(style, style == Style.BERT ? 4 : 2, linear, norms);
     adapters = numbers(Collections.max(factorStarts), 0.1f);
-    layers.setAdapters(adapters, new Backwards(1));
+    layers.setAdapters(adapters, new ReverseOrderThreads(1));
     return layers;
   }
 
-  private AdaptedLinear linear(int inputs, int outputs) {
+  private LoraLinear linear(int inputs, int outputs) {
     int offset = Collections.max(factorStarts);
-    factorStarts.add(offset + AdaptedLinear.RANK * inputs);
-    factorStarts.add(offset + AdaptedLinear.RANK * (inputs + outputs));
-    return new AdaptedLinear(
+    factorStarts.add(offset + LoraLinear.RANK * inputs);
+    factorStarts.add(offset + LoraLinear.RANK * (inputs + outputs));
+    return new LoraLinear(
         numbers(inputs * outputs, 0.1f),
         numbers(outputs, 0.1f),
         numbers(outputs, 2),

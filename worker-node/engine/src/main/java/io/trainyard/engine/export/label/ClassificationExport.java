@@ -26,7 +26,7 @@ public record ClassificationExport(List<String> labels, @Nullable Double thresho
 
   private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {
     String second = graph.columns(probabilities, 1);
-    String reached = graph.apply("GreaterOrEqual", second, graph.number(threshold));
+    String reached = graph.apply("GreaterOrEqual", second, graph.scalar(threshold));
     String classes = graph.cast(reached, TensorType.INT64);
     return graph.reshape(classes, -1);
   }

@@ -40,7 +40,7 @@ public record PictureExport(
   public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
     String bytes = graph.input(inputName(), TensorType.UINT8, shape.dimensions());
     String floats = graph.cast(bytes, TensorType.FLOAT);
-    String scaled = graph.apply("Mul", floats, graph.number(BYTE_SCALE));
+    String scaled = graph.apply("Mul", floats, graph.scalar(BYTE_SCALE));
     return embedding.orElse(null) instanceof PictureEmbedding encoder
         ? encoder.addTo(graph, scaled, weights)
         : scaled;

@@ -66,7 +66,7 @@ public record RecordingExport(SeriesPreparation series, Optional<Embedding> embe
     String scaled = graph.apply("Div", centred, ofChannels(graph, Feature::deviation));
     String floats = graph.cast(scaled, TensorType.FLOAT);
     float most = SeriesPreparation.MAX_STANDARDISED;
-    return stretched(graph, graph.apply("Clip", floats, graph.number(-most), graph.number(most)));
+    return stretched(graph, graph.apply("Clip", floats, graph.scalar(-most), graph.scalar(most)));
   }
 
   private String ofChannels(OnnxGraph graph, ToDoubleFunction<Feature> value) {

@@ -114,7 +114,7 @@ public final class ColumnInputs {
     String scaled = graph.cast(graph.apply("Div", centred, deviations), TensorType.FLOAT);
     // False for NaN, too.
     String usable =
-        graph.apply("Less", graph.apply("Abs", scaled), graph.number(RowPreparer.FARTHEST));
+        graph.apply("Less", graph.apply("Abs", scaled), graph.scalar(RowPreparer.FARTHEST));
     String own = graph.apply("Where", usable, scaled, standardisedFills());
     OnnxDerivedFeatures further = new OnnxDerivedFeatures(graph, numbers, values, usable);
     return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();

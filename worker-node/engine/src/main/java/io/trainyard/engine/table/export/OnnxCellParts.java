@@ -48,7 +48,7 @@ record OnnxCellParts(OnnxGraph graph, String cells) {
     for (int place = 0, unit = 1; place < CellParts.MAX_DIGITS; place++, unit *= 10) {
       for (int bit = 0; bit < BITS.size(); bit++) {
         String set = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + place + "}");
-        terms.add(graph.apply("Mul", set, graph.number((float) (unit << bit))));
+        terms.add(graph.apply("Mul", set, graph.scalar((float) (unit << bit))));
       }
     }
     String value = graph.cast(graph.add("Sum", terms), TensorType.DOUBLE);

@@ -54,7 +54,7 @@ record TextInputs(TextEmbedding step) {
       ofEmpty[i] = texts.get(i).lengthNumber(0);
     }
     String bytes = graph.input(prefix() + "lengths", TensorType.FLOAT, List.of(texts.size()));
-    String positive = graph.apply("Add", bytes, graph.number(1));
+    String positive = graph.apply("Add", bytes, graph.scalar(1));
     String logarithm = graph.apply("Log", positive);
     return graph.apply("Add", logarithm, graph.row(ofEmpty));
   }

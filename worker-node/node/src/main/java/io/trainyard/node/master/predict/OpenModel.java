@@ -4,7 +4,6 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.engine.encoder.AdaptedEmbedding;
-import io.trainyard.engine.encoder.Adapters;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.HeapModel;
@@ -28,7 +27,7 @@ record OpenModel(
     int batchSize,
     boolean wasCached,
     @Nullable HeapModel inHeap,
-    @Nullable Adapters adapters) {
+    @Nullable LoraAdapters adapters) {
 
   /** The step in front of the network, with what fine-tuning has changed. */
   Optional<Embedding> embedding() {

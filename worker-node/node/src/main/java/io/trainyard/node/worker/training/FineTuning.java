@@ -113,7 +113,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   @Override
   public HelperAnswers.Wanted wanted() {
     return new HelperAnswers.Wanted(
-        epochs -> finalItems.size(), data.encoder().answerSize(), TunableEncoder.ITEMS_AT_ONCE);
+        epochs -> finalItems.size(), data.encoder().outputRowSize(), TunableEncoder.ITEMS_AT_ONCE);
   }
 
   @Override

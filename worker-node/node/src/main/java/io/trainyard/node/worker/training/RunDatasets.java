@@ -168,7 +168,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
           Optional.of(
               network ->
                   (first, count) ->
-                      data.finalItems(run).answer(network.parameters(), (int) first, count)),
+                      data.finalItems(run).evaluate(network.parameters(), (int) first, count)),
           data::close);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

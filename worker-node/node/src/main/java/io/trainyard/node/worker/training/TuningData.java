@@ -113,7 +113,7 @@ record TuningData(ItemFile items, TunableEncoder encoder, int batchSize) impleme
     int count = Math.min(most, items.items(split));
     int end = items.start(split) + count;
     for (int first = items.start(split); first < end; first += TunableEncoder.ITEMS_AT_ONCE) {
-      encoder.answers(IntStream.range(first, end).limit(TunableEncoder.ITEMS_AT_ONCE).toArray());
+      encoder.evaluate(IntStream.range(first, end).limit(TunableEncoder.ITEMS_AT_ONCE).toArray());
       step.run();
     }
     return items.view(split, count, batchSize, encoder::features);

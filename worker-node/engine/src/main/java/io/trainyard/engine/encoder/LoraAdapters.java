@@ -1,0 +1,76 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.Parameter;
+import io.trainyard.simd.transformer.LoraLinear;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * What fine-tuning has learned (LoRA; Hu et al., 2021). Each {@link LoraLinear} has the factors
+ * down and up. Stored models rely on the layers, their order, the rank and the scale.
+ */
+public record LoraAdapters(Encoder encoder, FloatArray values) {
+
+  public static final String DOWN = ".down";
+  static final String UP = ".up";
+  private static final int RANK = LoraLinear.RANK;
+
+  /** The hidden layer of a transformer's block is so many times as wide as a token. */
+  private static final int EXPANSION = 4;
+
+  /** Empty if the encoder cannot be fine-tuned. */
+  public static List<Parameter> parametersOf(Encoder encoder) {
+    return switch (encoder) {
+      case DINOV2_SMALL ->
+          ofBlocks(
+              encoder, Dinov2Graph.FROZEN_BLOCKS, Dinov2Graph.BLOCKS, Dinov2Graph.LINEAR_LAYERS);
+      case MINILM, MULTILINGUAL_MINILM ->
+          ofBlocks(
+              encoder,
+              0,
+              EncoderArchitecture.of(encoder, EncoderArchitecture.ForTexts.class).layers(),
+              BertGraph.LINEAR_LAYERS);
+      case RESNET18, CHRONOS_2, WHISPER_TINY -> List.of();
+    };
+  }
+
+  /** The last two layers of a block lead to its hidden layer and back. */
+  private static List<Parameter> ofBlocks(
+      Encoder encoder, int first, int end, List<String> layers) {
+    List<Parameter> all = new ArrayList<>();
+    int width = encoder.embeddingSize();
+    for (int block = first; block < end; block++) {
+      for (int i = 0; i < layers.size(); i++) {
+        String name = "encoder.layer." + block + "." + layers.get(i);
+        all.add(
+            new Parameter(name + DOWN, RANK, i == layers.size() - 1 ? EXPANSION * width : width));
+        all.add(new Parameter(name + UP, RANK, i == layers.size() - 2 ? EXPANSION * width : width));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * LoraAdapters that change nothing yet: each {@code down} is random, and each {@code up} zero.
+   */
+  public static LoraAdapters initial(Encoder encoder, long seed) {
+    List<Parameter> all = parametersOf(encoder);
+    FloatBuffer values = FloatBuffer.allocate(Parameter.sizeOf(all));
+    SplittableRandom random = new SplittableRandom(seed);
+    for (Parameter parameter : all) {
+      double bound = parameter.name().endsWith(DOWN) ? 1 / Math.sqrt(parameter.columns()) : 0;
+      random.doubles(parameter.size(), -1, 1).forEach(value -> values.put((float) (bound * value)));
+    }
+    return new LoraAdapters(encoder, FloatArray.of(values.array()));
+  }
+
+  Map<String, String> addTo(OnnxGraph graph) {
+    return Parameter.split(graph, graph.row(values.toArray()), parametersOf(encoder));
+  }
+}

@@ -1,0 +1,79 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.threads.ComputeThreads;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Each thread encodes one picture or recording at a time, which fills a core and its cache. */
+final class TensorEmbedder implements Embedder {
+  private static final long BYTES_OF_THREAD = 100_000_000;
+
+  /** A quarter of the direct memory of a node. */
+  private static final int BYTES_OF_BUFFERS = 64_000_000;
+
+  private final EncoderSession session;
+  private final int itemSize;
+  private final long workingBytes;
+
+  /** Direct, or ONNX Runtime would leave a copy of each item to the garbage collector. */
+  private final Queue<FloatBuffer> unusedBuffers = new ConcurrentLinkedQueue<>();
+
+  /**
+   * @param workingBytes roughly the memory that encoding one item takes
+   */
+  TensorEmbedder(EncoderSession session, int itemSize, long workingBytes) {
+    this.session = session;
+    this.itemSize = itemSize;
+    this.workingBytes = workingBytes;
+  }
+
+  @Override
+  public int maxBatchSize() {
+    long fitting = ComputeThreads.shared().limit() * BYTES_OF_THREAD / workingBytes;
+    return (int) Math.max(1, Math.min(fitting, BYTES_OF_BUFFERS / Float.BYTES / itemSize));
+  }
+
+  @Override
+  public float[][] embed(List<ItemContent> items) {
+    float[][] embeddings = new float[items.size()][];
+    int most = maxBatchSize();
+    for (int first = 0; first < items.size(); first += most) {
+      int from = first;
+      ComputeThreads.shared()
+          .forEach(
+              Math.min(most, items.size() - from),
+              i -> embeddings[from + i] = embed(items.get(from + i).numbers()));
+    }
+    return embeddings;
+  }
+
+  private float[] embed(float[] item) {
+    if (item.length != itemSize) {
+      throw new IllegalArgumentException(
+          "an item has " + itemSize + " numbers, not " + item.length);
+    }
+    FloatBuffer numbers = Objects.requireNonNullElseGet(unusedBuffers.poll(), this::newBuffer);
+    try {
+      return session.run(numbers.clear().put(item).flip(), 1, itemSize)[0];
+    } finally {
+      unusedBuffers.add(numbers);
+    }
+  }
+
+  private FloatBuffer newBuffer() {
+    return ByteBuffer.allocateDirect(itemSize * Float.BYTES)
+        .order(ByteOrder.nativeOrder())
+        .asFloatBuffer();
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

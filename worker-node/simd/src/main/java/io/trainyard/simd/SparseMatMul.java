@@ -1,0 +1,168 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.SparsePanel.DEPTH;
+import static io.trainyard.simd.SparsePanel.WIDTH;
+import static io.trainyard.simd.VectorWidth.INDEX;
+
+import io.trainyard.simd.Layer.Pass;
+import java.util.Arrays;
+
+/**
+ * The left factor of products that skip its zeros. A zero adds nothing to a finite sum, so the bits
+ * are those of {@link MatMul}. Once it has its rows, several threads may multiply with it.
+ */
+final class SparseMatMul {
+  private static final int SAMPLED_ROWS = 8;
+
+  /** One for each panel. */
+  private Part[] parts = {};
+
+  /**
+   * The numbers of {@link SparsePanel#DEPTH} columns that are not zero. Those of the rows that one
+   * thread has listed follow each other, so that the processor can prefetch them.
+   *
+   * @param places for each number, where its row of the right factor begins in a panel
+   * @param starts for each row, the index of its first number
+   * @param ends the index after its last one
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Part(float[] values, int[] places, int[] starts, int[] ends) {
+    Part(int rows) {
+      this(new float[rows * DEPTH], new int[rows * DEPTH], new int[rows], new int[rows]);
+    }
+  }
+
+  /** The share of the numbers that are not zero, in a few rows. */
+  static double density(Matrix source, int rows, int columns) {
+    int sampled = Math.min(rows, SAMPLED_ROWS);
+    double used = 0;
+    for (int i = 0; i < sampled; i++) {
+      used += countUsed(source.row(i * rows / sampled), columns);
+    }
+    return used / sampled / columns;
+  }
+
+  private static int countUsed(float[] row, int length) {
+    int used = 0;
+    for (int i = 0; i < length; i++) {
+      used += -(Float.floatToRawIntBits(row[i]) & Integer.MAX_VALUE) >>> 31;
+    }
+    return used;
+  }
+
+  /** Takes a matrix of this size as the factor. */
+  void load(Matrix source, int rows, int columns, Splitter splitter) {
+    reserve(rows, columns);
+    splitter.split(
+        rows,
+        1,
+        8L * columns,
+        (first, end) -> {
+          for (int row = first; row < end; row++) {
+            for (int from = 0; from < columns; from += DEPTH) {
+              Part part = parts[from / DEPTH];
+              part.starts[row] = row == first ? row * DEPTH : part.ends[row - 1];
+              gather(source.row(row), from, Math.min(DEPTH, columns - from), part, row);
+            }
+          }
+        });
+  }
+
+  /** Without a condition, which the processor could not predict, and without a call. */
+  private static void gather(float[] source, int from, int length, Part part, int row) {
+    // They hold columns at first, so that the long loop has only one store.
+    int[] places = part.places;
+    int end = part.starts[row];
+    for (int i = from; i < from + length; i++) {
+      places[end] = i;
+      end += -(Float.floatToRawIntBits(source[i]) & Integer.MAX_VALUE) >>> 31;
+    }
+    part.ends[row] = end;
+    for (int i = part.starts[row]; i < end; i++) {
+      part.values[i] = source[places[i]];
+      places[i] = (places[i] - from) * WIDTH;
+    }
+  }
+
+  /** Takes the transpose of the rows of a factor that belong to a pass. */
+  void loadTransposed(SparseMatMul source, Pass pass, int columns) {
+    int rows = pass.batchSize();
+    reserve(columns, rows);
+    pass.splitter()
+        .forEachRow(
+            (columns - 1) / DEPTH + 1,
+            8L * DEPTH * rows,
+            panel -> {
+              for (int from = 0; from < rows; from += DEPTH) {
+                sort(
+                    source.parts[panel],
+                    pass,
+                    from,
+                    panel * DEPTH,
+                    Math.min(DEPTH, columns - panel * DEPTH));
+              }
+            });
+  }
+
+  /** A counting sort of some rows by column. */
+  private void sort(Part source, Pass pass, int firstRow, int firstColumn, int columns) {
+    int endRow = Math.min(pass.batchSize(), firstRow + DEPTH);
+    Part sorted = parts[firstRow / DEPTH];
+    int[] next = new int[columns];
+    for (int row = firstRow; row < endRow; row++) {
+      count(source, pass.forwardRow(row), next);
+    }
+    for (int column = 0, at = firstColumn * DEPTH; column < columns; column++) {
+      sorted.starts[firstColumn + column] = at;
+      at += next[column];
+      sorted.ends[firstColumn + column] = at;
+    }
+    System.arraycopy(sorted.starts, firstColumn, next, 0, columns);
+    for (int row = firstRow; row < endRow; row++) {
+      scatter(source, pass.forwardRow(row), row % DEPTH * WIDTH, sorted, next);
+    }
+  }
+
+  private static void count(Part source, int row, int[] counts) {
+    for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
+      counts[(source.places[i] & INDEX) / WIDTH]++;
+    }
+  }
+
+  private static void scatter(Part source, int row, int place, Part sorted, int[] next) {
+    for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
+      int at = next[(source.places[i] & INDEX) / WIDTH]++;
+      sorted.values[at] = source.values[i];
+      sorted.places[at] = place;
+    }
+  }
+
+  private void reserve(int rows, int columns) {
+    int panels = (columns - 1) / DEPTH + 1;
+    if (panels > parts.length || rows > parts[0].starts.length) {
+      parts = new Part[panels];
+      Arrays.setAll(parts, i -> new Part(rows));
+    }
+  }
+
+  /**
+   * Multiplies the columns from {@code column} on with their panel. The product of the first panel
+   * replaces the result; the others add to it.
+   *
+   * @param result its rows follow each other, as in a panel
+   */
+  void multiply(int rows, int column, AlignedFloats panel, AlignedFloats result) {
+    Part part = parts[column / DEPTH];
+    for (int i = 0; i < rows; i++) {
+      SparsePanel.addRows(
+          part.values,
+          part.places,
+          part.starts[i],
+          part.ends[i],
+          panel,
+          result.array,
+          result.origin + i * WIDTH,
+          column > 0);
+    }
+  }
+}

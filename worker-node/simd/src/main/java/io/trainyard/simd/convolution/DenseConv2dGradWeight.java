@@ -1,0 +1,169 @@
+package io.trainyard.simd.convolution;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.LANES;
+import static io.trainyard.simd.convolution.Conv2dShape.KERNEL_SIZE;
+
+import java.util.Arrays;
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * The gradient of a convolution with few channels. Each lane is a filter, and all patches are
+ * multiplied, those that lost with zero. Not thread-safe.
+ */
+final class DenseConv2dGradWeight implements Conv2dGradWeight {
+  /** The pixels along the side of a window's four patches. */
+  private static final int SPAN = KERNEL_SIZE + 1;
+
+  private final Conv2dShape shape;
+  private final int[] windowStarts;
+
+  /** For each group of filters, the gradient of each weight, and then that of the biases. */
+  private final float[][] groups;
+
+  /** One channel of the input. */
+  private final float[] plane;
+
+  /** Its 4x4 pixels under each window. At constant distances, they need no bounds checks. */
+  private final float[] pixels;
+
+  DenseConv2dGradWeight(Conv2dShape shape) {
+    this.shape = shape;
+    this.windowStarts =
+        Arrays.stream(shape.windowStarts()).map(start -> start / shape.inChannels()).toArray();
+    this.groups = new float[(shape.outChannels() - 1) / LANES + 1][(shape.patchSize() + 1) * LANES];
+    this.plane = new float[shape.height() * shape.width() + LANES];
+    this.pixels = new float[shape.windowCount() * SPAN * SPAN + LANES];
+  }
+
+  @Override
+  public void clear() {
+    Arrays.stream(groups).forEach(group -> Arrays.fill(group, 0));
+  }
+
+  @Override
+  public void add(float[] input, float[] winners, float[] outputError) {
+    for (int channel = 0; channel < shape.inChannels(); channel++) {
+      takeChannel(input, channel);
+      gatherWindows();
+      for (int group = 0; group < groups.length; group++) {
+        addChannel(winners, outputError, group * LANES, channel, groups[group]);
+      }
+    }
+    for (int group = 0; group < groups.length; group++) {
+      addBiases(winners, outputError, group);
+    }
+  }
+
+  private void takeChannel(float[] input, int channel) {
+    int channels = shape.inChannels();
+    for (int i = 0; i < plane.length - LANES; i++) {
+      plane[i] = input[i * channels + channel];
+    }
+  }
+
+  /** What a vector writes beyond a row of four pixels is overwritten by the next one. */
+  private void gatherWindows() {
+    int down = shape.width();
+    for (int row = 0; row < windowStarts.length * SPAN; row++) {
+      FloatVector.fromArray(FLOATS, plane, windowStarts[row / SPAN] + row % SPAN * down)
+          .intoArray(pixels, row * SPAN);
+    }
+  }
+
+  private void addBiases(float[] winners, float[] outputError, int group) {
+    int filters = shape.outChannels();
+    int to = shape.patchSize() * LANES;
+    FloatVector sum = FloatVector.zero(FLOATS);
+    for (int window = 0, i = group * LANES; window < windowStarts.length; window++, i += filters) {
+      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
+      sum =
+          sum.add(
+              FloatVector.fromArray(FLOATS, outputError, i)
+                  .blend(0f, winner.eq(Conv2dMaxPoolRelu.NO_WINNER)));
+    }
+    FloatVector.fromArray(FLOATS, groups[group], to).add(sum).intoArray(groups[group], to);
+  }
+
+  private void addChannel(
+      float[] winners, float[] outputError, int filter, int channel, float[] group) {
+    int filters = shape.outChannels();
+    int end = (pixels.length - LANES) & INDEX;
+    FloatVector zero = FloatVector.zero(FLOATS);
+    int to = channel * KERNEL_SIZE * KERNEL_SIZE * LANES;
+    FloatVector a0 = FloatVector.fromArray(FLOATS, group, to);
+    FloatVector b0 = FloatVector.fromArray(FLOATS, group, to + LANES);
+    FloatVector c0 = FloatVector.fromArray(FLOATS, group, to + 2 * LANES);
+    FloatVector a1 = FloatVector.fromArray(FLOATS, group, to + 3 * LANES);
+    FloatVector b1 = FloatVector.fromArray(FLOATS, group, to + 4 * LANES);
+    FloatVector c1 = FloatVector.fromArray(FLOATS, group, to + 5 * LANES);
+    FloatVector a2 = FloatVector.fromArray(FLOATS, group, to + 6 * LANES);
+    FloatVector b2 = FloatVector.fromArray(FLOATS, group, to + 7 * LANES);
+    FloatVector c2 = FloatVector.fromArray(FLOATS, group, to + 8 * LANES);
+    for (int at = 0, i = filter; at < end; at += SPAN * SPAN, i += filters) {
+      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
+      FloatVector ofWindow = FloatVector.fromArray(FLOATS, outputError, i);
+      FloatVector error = zero.blend(ofWindow, winner.eq(0));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(1));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 3]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(2));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 12]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, c2);
+      error = zero.blend(ofWindow, winner.eq(3));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 15]).fma(error, c2);
+    }
+    a0.intoArray(group, to);
+    b0.intoArray(group, to + LANES);
+    c0.intoArray(group, to + 2 * LANES);
+    a1.intoArray(group, to + 3 * LANES);
+    b1.intoArray(group, to + 4 * LANES);
+    c1.intoArray(group, to + 5 * LANES);
+    a2.intoArray(group, to + 6 * LANES);
+    b2.intoArray(group, to + 7 * LANES);
+    c2.intoArray(group, to + 8 * LANES);
+  }
+
+  @Override
+  public void copyTo(float[] gradient, int to) {
+    for (int filter = 0; filter < shape.outChannels(); filter++) {
+      float[] group = groups[filter / LANES];
+      for (int i = 0; i < shape.patchSize(); i++) {
+        gradient[to + shape.firstWeight(filter) + i] = group[i * LANES + filter % LANES];
+      }
+      gradient[to + filter] = group[shape.patchSize() * LANES + filter % LANES];
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.trainyard.simd.transformer;
+
+import static io.trainyard.simd.tile.GemmTile.WIDTH;
+import static io.trainyard.simd.transformer.LoraLinear.RANK;
+
+import io.trainyard.simd.AlignedFloats;
+import io.trainyard.simd.Matrix;
+import io.trainyard.simd.tile.GemmTile;
+import java.nio.FloatBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes x W + (x downᵀ) up + bias for a frozen W. The last two terms become further rows of W,
+ * so they need no pass of their own through the result. Several threads may multiply.
+ */
+final class LoraMatMul {
+  /** The rows of W in a panel. */
+  static final int SLICE = 128;
+
+  /** So much of x stays in the second cache while W passes by. */
+  static final int SLICES_AT_ONCE = 3;
+
+  static final int ROWS_AT_ONCE = 360;
+
+  /** The rows of up, the bias, and a row of zeros, because a tile needs an even depth. */
+  private static final int EXTRA_ROWS = RANK + 2;
+
+  private final int inputs;
+  private final int outputs;
+  private final FloatBuffer frozen;
+  private final AlignedFloats down = new AlignedFloats();
+  private final float[] extraRows;
+
+  /** The frozen weight between an input and an output. */
+  interface Weights {
+    float at(int input, int output);
+  }
+
+  LoraMatMul(int inputs, Weights weights, float[] bias, FloatBuffer memory) {
+    this.inputs = inputs;
+    this.outputs = bias.length;
+    this.frozen = memory;
+    this.extraRows = new float[EXTRA_ROWS * outputs];
+    setExtraRow(RANK, bias, 0);
+    float[] row = new float[WIDTH];
+    for (int column = 0; column < outputs; column += WIDTH) {
+      for (int input = 0; input < inputs; input++) {
+        for (int i = 0; i < WIDTH; i++) {
+          row[i] = weights.at(input, column + i);
+        }
+        frozen.put(column * inputs + input * WIDTH, row);
+      }
+    }
+  }
+
+  /** Each factor has {@link LoraLinear#RANK} rows. */
+  void setAdapter(float[] newDown, float[] up) {
+    down.reserve(inputs * RANK + WIDTH);
+    for (int rank = 0; rank < RANK; rank++) {
+      setExtraRow(rank, up, rank * outputs);
+      for (int i = 0; i < inputs; i++) {
+        down.array[down.origin + i * RANK + rank] = newDown[rank * inputs + i];
+      }
+    }
+  }
+
+  private void setExtraRow(int row, float[] values, int from) {
+    for (int column = 0; column < outputs; column += WIDTH) {
+      System.arraycopy(values, from + column, extraRows, column * EXTRA_ROWS + row * WIDTH, WIDTH);
+    }
+  }
+
+  /**
+   * Computes up to {@link #ROWS_AT_ONCE} rows.
+   *
+   * @param narrow receives x downᵀ
+   * @param result null if only that is wanted
+   */
+  void multiply(int[] rows, Matrix input, Matrix narrow, @Nullable Matrix result, boolean add) {
+    float[][] slices = Scratch.ofThread().slices;
+    float[][] projected = narrow.select(rows).rows();
+    Matrix.Block left = input.select(rows).whole();
+    for (int first = 0; first < inputs; first += SLICES_AT_ONCE * SLICE) {
+      int count = Math.min(SLICES_AT_ONCE, (inputs - first) / SLICE);
+      for (int i = 0; i < count; i++) {
+        int from = first + i * SLICE;
+        left.pack(0, rows.length, from, SLICE, slices[i]);
+        LowRankMatMul.project(slices[i], down, from, projected);
+      }
+      if (result != null) {
+        appendExtraColumns(projected, rows.length, slices[count - 1]);
+        multiplySlices(first, count, rows.length, result.select(rows), add);
+      }
+    }
+  }
+
+  private static void appendExtraColumns(float[][] projected, int rows, float[] slice) {
+    for (int row = 0; row < rows; row++) {
+      System.arraycopy(projected[row], 0, slice, row * GemmTile.DEPTH + SLICE, RANK);
+      slice[row * GemmTile.DEPTH + SLICE + RANK] = 1;
+      slice[row * GemmTile.DEPTH + SLICE + RANK + 1] = 0;
+    }
+  }
+
+  private void multiplySlices(int first, int count, int rows, Matrix result, boolean add) {
+    Scratch scratch = Scratch.ofThread();
+    AlignedFloats panel = scratch.panel.reserve(GemmTile.DEPTH * WIDTH);
+    for (int column = 0; column < outputs; column += WIDTH) {
+      for (int i = 0; i < count; i++) {
+        int from = first + i * SLICE;
+        GemmTile tile = new GemmTile(scratch.slices[i], panel.array, result.rows());
+        tile.usePackedLeft(load(from, column, panel));
+        tile.setAccumulate(add || from > 0);
+        tile.multiply(panel.origin, 0, rows, column, WIDTH);
+      }
+    }
+  }
+
+  /** Returns the panel's rows. */
+  private int load(int from, int column, AlignedFloats panel) {
+    frozen.get(column * inputs + from * WIDTH, panel.array, panel.origin, SLICE * WIDTH);
+    if (from + SLICE < inputs) {
+      return SLICE;
+    }
+    System.arraycopy(
+        extraRows,
+        column * EXTRA_ROWS,
+        panel.array,
+        panel.origin + SLICE * WIDTH,
+        EXTRA_ROWS * WIDTH);
+    return SLICE + EXTRA_ROWS;
+  }
+}

@@ -1,0 +1,72 @@
+package io.trainyard.simd.transformer;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.LANES;
+import static io.trainyard.simd.tile.GemmTile.DEPTH;
+import static io.trainyard.simd.transformer.LoraLinear.RANK;
+
+import io.trainyard.simd.AlignedFloats;
+import io.trainyard.simd.Matrix;
+import io.trainyard.simd.Splitter;
+import io.trainyard.simd.Transposed;
+import java.util.Arrays;
+import jdk.incubator.vector.FloatVector;
+
+/** The products of an adapter, which are too thin for a {@link GemmTile}. */
+final class LowRankMatMul {
+  /** Their packed copy stays in the second cache. */
+  private static final int ROWS_AT_ONCE = 34;
+
+  private LowRankMatMul() {}
+
+  /**
+   * Adds the product of a packed slice, which begins at this input, to the result. The first slice
+   * replaces it.
+   *
+   * @param down {@link LoraLinear#RANK} numbers for each input; further lanes fill the padding
+   */
+  static void project(float[] slice, AlignedFloats down, int input, float[][] result) {
+    for (int row = 0; input == 0 && row < result.length; row++) {
+      Arrays.fill(result[row], 0);
+    }
+    for (int row = 0; row < result.length; row += 4) {
+      for (int lane = 0; lane < RANK; lane += LANES) {
+        projectFour(slice, down.array, down.origin + input * RANK + lane, result, row, lane);
+      }
+    }
+  }
+
+  private static void projectFour(
+      float[] slice, float[] down, int start, float[][] result, int row, int lane) {
+    int from = (row * DEPTH) & INDEX;
+    FloatVector sum0 = FloatVector.fromArray(FLOATS, result[row], lane);
+    FloatVector sum1 = FloatVector.fromArray(FLOATS, result[row + 1], lane);
+    FloatVector sum2 = FloatVector.fromArray(FLOATS, result[row + 2], lane);
+    FloatVector sum3 = FloatVector.fromArray(FLOATS, result[row + 3], lane);
+    for (int i = 0, at = start & INDEX; i < LoraMatMul.SLICE; i++, at = (at + RANK) & INDEX) {
+      FloatVector weights = FloatVector.fromArray(FLOATS, down, at);
+      sum0 = FloatVector.broadcast(FLOATS, slice[from + i]).fma(weights, sum0);
+      sum1 = FloatVector.broadcast(FLOATS, slice[from + i + DEPTH]).fma(weights, sum1);
+      sum2 = FloatVector.broadcast(FLOATS, slice[from + i + 2 * DEPTH]).fma(weights, sum2);
+      sum3 = FloatVector.broadcast(FLOATS, slice[from + i + 3 * DEPTH]).fma(weights, sum3);
+    }
+    sum0.intoArray(result[row], lane);
+    sum1.intoArray(result[row + 1], lane);
+    sum2.intoArray(result[row + 2], lane);
+    sum3.intoArray(result[row + 3], lane);
+  }
+
+  /** Returns narrowᵀ wide over these rows, in the thread's working memory. */
+  static Matrix gradient(Matrix narrow, Matrix wide, int[] rows, int width) {
+    Scratch scratch = Scratch.ofThread();
+    Matrix sum = scratch.gradient.reserve(RANK, width);
+    for (int first = 0; first < rows.length; first += ROWS_AT_ONCE) {
+      int[] some = Arrays.copyOfRange(rows, first, Math.min(rows.length, first + ROWS_AT_ONCE));
+      scratch.panels.pack(wide.select(some).whole(), some.length, width, Splitter.NONE);
+      scratch.panels.multiply(
+          new Transposed(narrow.select(some).whole()), RANK, sum.whole(), first > 0);
+    }
+    return sum;
+  }
+}

@@ -1,0 +1,64 @@
+package io.trainyard.simd.convolution;
+
+/**
+ * Convolution, pooling and ReLU of one item as their definitions say, in double precision. Numbers
+ * are in the order that {@link Conv2dLayers} uses outside.
+ *
+ * @param first the index of its first parameter
+ */
+record ReferenceConv2d(Conv2dShape shape, int first) {
+  double[] forward(float[] parameters, double[] input) {
+    double[] output = new double[shape.outputSize()];
+    for (int i = 0; i < output.length; i++) {
+      output[i] =
+          Math.max(
+              0, sum(parameters, input, i / shape.windowCount(), winner(parameters, input, i)));
+    }
+    return output;
+  }
+
+  /** Adds to the gradient, and returns the error of the input. */
+  double[] backward(float[] parameters, double[] input, double[] error, double[] gradient) {
+    double[] inputError = new double[input.length];
+    for (int i = 0; i < error.length; i++) {
+      int filter = i / shape.windowCount();
+      int start = winner(parameters, input, i);
+      if (sum(parameters, input, filter, start) > 0) {
+        gradient[first + filter] += error[i];
+        for (int k = 0, weight = first + shape.firstWeight(filter);
+            k < 9 * shape.inChannels();
+            k++) {
+          gradient[weight + k] += error[i] * input[start + offset(k)];
+          inputError[start + offset(k)] += error[i] * parameters[weight + k];
+        }
+      }
+    }
+    return inputError;
+  }
+
+  /** The first pixel of the first patch with the largest sum. */
+  private int winner(float[] parameters, double[] input, int output) {
+    int filter = output / shape.windowCount();
+    int window = output % shape.windowCount();
+    int corner = 2 * (window / shape.outWidth() * shape.width() + window % shape.outWidth());
+    int best = corner;
+    for (int start : new int[] {corner + 1, corner + shape.width(), corner + shape.width() + 1}) {
+      if (sum(parameters, input, filter, start) > sum(parameters, input, filter, best)) {
+        best = start;
+      }
+    }
+    return best;
+  }
+
+  private double sum(float[] parameters, double[] input, int filter, int start) {
+    double sum = parameters[first + filter];
+    for (int k = 0; k < 9 * shape.inChannels(); k++) {
+      sum += parameters[first + shape.firstWeight(filter) + k] * input[start + offset(k)];
+    }
+    return sum;
+  }
+
+  private int offset(int weight) {
+    return (weight / 9 * shape.height() + weight / 3 % 3) * shape.width() + weight % 3;
+  }
+}
