@@ -33,7 +33,7 @@ public record ServiceEndpoints(
     return new ServiceEndpoints(more, internalPorts);
   }
 
-  ServiceEndpoints without(Service service) {
+  public ServiceEndpoints without(Service service) {
     Map<Service, Integer> fewer = new LinkedHashMap<>(clientPorts);
     fewer.remove(service);
     return new ServiceEndpoints(fewer, internalPorts);

@@ -1,4 +1,4 @@
-/** The local cluster: real services and nodes as child processes of one supervisor. */
+/** The services and topologies of a local cluster, and its exceptions. The subpackages run it. */
 @NullMarked
 package io.trainyard.localcluster;
 

@@ -6,7 +6,7 @@ import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.sharing.Invitation;
 import java.util.function.Consumer;

@@ -7,7 +7,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;

@@ -2,8 +2,6 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.localcluster.HomeLock;
-import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
@@ -12,6 +10,8 @@ import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.HomeLock;
+import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.FormerData;
 import java.io.IOException;
 import java.nio.file.Files;

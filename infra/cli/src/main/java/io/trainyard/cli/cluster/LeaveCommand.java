@@ -1,7 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.localcluster.sharing.Guest;
+import io.trainyard.localcluster.join.Guest;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
 import java.util.concurrent.Callable;

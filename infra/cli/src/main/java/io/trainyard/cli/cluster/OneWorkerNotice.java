@@ -1,7 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.command.ClusterAccess;
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

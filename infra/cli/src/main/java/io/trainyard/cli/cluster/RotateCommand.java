@@ -3,7 +3,7 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.control.Downtime;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;

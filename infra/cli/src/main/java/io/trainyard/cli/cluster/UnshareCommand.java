@@ -1,7 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.control.SupervisorClient;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package io.trainyard.cli.terminal;
 
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.windows.WindowsConsole;
 import java.io.BufferedReader;
 import java.io.IOException;

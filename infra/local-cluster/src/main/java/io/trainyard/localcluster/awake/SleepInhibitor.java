@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.awake;
 
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.windows.Kernel32;
 import java.util.List;
 

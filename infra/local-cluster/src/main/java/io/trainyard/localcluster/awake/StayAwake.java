@@ -2,10 +2,10 @@ package io.trainyard.localcluster.awake;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ComputerList;
-import io.trainyard.localcluster.LocalCluster;
-import io.trainyard.localcluster.MasterQuery;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.process.DaemonThreads;
+import io.trainyard.localcluster.running.LocalCluster;
+import io.trainyard.localcluster.running.MasterQuery;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
 import java.time.Clock;

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.localcluster.HomeLock;
-import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.HomeLock;
+import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.localcluster.HomeLock;
-import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.MoveCommit;
+import io.trainyard.localcluster.process.HomeLock;
+import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Commit;
 import io.trainyard.localcluster.storage.Job;
 import java.io.IOException;

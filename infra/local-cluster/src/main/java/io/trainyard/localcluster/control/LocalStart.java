@@ -1,14 +1,14 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.internal.converter.SearchPath;
-import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.OnDemandWorker;
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.mode.StartPlan;
+import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.process.StartLog;
+import io.trainyard.localcluster.running.OnDemandWorker;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import java.io.BufferedReader;
 import java.io.File;

@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.windows.WideArguments;
 import java.io.IOException;
 import java.time.Duration;

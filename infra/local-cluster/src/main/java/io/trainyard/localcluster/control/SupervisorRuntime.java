@@ -1,11 +1,7 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.localcluster.DataMove;
-import io.trainyard.localcluster.ExtraWorkers;
-import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.OnDemandWorker;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.awake.StayAwake;
 import io.trainyard.localcluster.doctor.DatabaseCheck;
@@ -15,6 +11,10 @@ import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.process.ProcessMemory;
+import io.trainyard.localcluster.running.DataMove;
+import io.trainyard.localcluster.running.ExtraWorkers;
+import io.trainyard.localcluster.running.LocalCluster;
+import io.trainyard.localcluster.running.OnDemandWorker;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;

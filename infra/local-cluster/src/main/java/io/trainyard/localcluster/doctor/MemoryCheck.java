@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.doctor;
 
 import io.trainyard.localcluster.ByteSize;
-import io.trainyard.localcluster.ComputerMemory;
 import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.process.ComputerMemory;
 import java.io.IOException;
 import java.util.Optional;
 

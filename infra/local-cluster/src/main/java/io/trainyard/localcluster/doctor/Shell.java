@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.nio.file.Path;
 
 /** Words advice as commands for the usual shell of a system. */

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.home.ClusterKind;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package io.trainyard.localcluster.home;
 
 import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.windows.NativeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

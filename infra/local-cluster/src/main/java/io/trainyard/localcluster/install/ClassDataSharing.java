@@ -2,7 +2,6 @@ package io.trainyard.localcluster.install;
 
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.Installation.Program;
 import java.io.DataInputStream;
 import java.io.IOException;

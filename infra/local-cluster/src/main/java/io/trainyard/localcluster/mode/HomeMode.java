@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.mode;
 
-import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

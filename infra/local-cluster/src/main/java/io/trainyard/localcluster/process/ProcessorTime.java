@@ -2,7 +2,7 @@ package io.trainyard.localcluster.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * The invitations to a cluster and the computers that have joined it, in a file that exists while
  * the cluster is shared. Only the gateway changes it. Thread-safe.
  */
-final class ClusterMembers {
+public final class ClusterMembers {
   static final Duration INVITATION_VALID = Duration.ofHours(24);
 
-  static final String WRONG_TOKEN = "The token is wrong";
+  public static final String WRONG_TOKEN = "The token is wrong";
 
   private final Path file;
   private final Clock clock;

@@ -3,7 +3,7 @@ package io.trainyard.localcluster.sharing;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.port.PortAllocator;
 import java.io.IOException;
 import java.net.ConnectException;

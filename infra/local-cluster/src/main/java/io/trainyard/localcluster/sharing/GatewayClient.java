@@ -39,7 +39,7 @@ public final class GatewayClient {
     this.sockets = sockets;
   }
 
-  String host() {
+  public String host() {
     return host;
   }
 

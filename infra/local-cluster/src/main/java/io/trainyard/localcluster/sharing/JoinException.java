@@ -20,12 +20,12 @@ public final class JoinException extends LocalClusterException {
     IN_USE
   }
 
-  JoinException(Obstacle obstacle, String sentence) {
+  public JoinException(Obstacle obstacle, String sentence) {
     super(sentence);
     this.obstacle = obstacle;
   }
 
-  JoinException(Obstacle obstacle, String sentence, Throwable cause) {
+  public JoinException(Obstacle obstacle, String sentence, Throwable cause) {
     super(sentence, cause);
     this.obstacle = obstacle;
   }

@@ -56,7 +56,7 @@ public record JoinedCluster(
     }
   }
 
-  GatewayClient gateway() throws IOException {
+  public GatewayClient gateway() throws IOException {
     return AddressSearch.find(addresses(), PinnedCertificate.socketsFor(fingerprint));
   }
 

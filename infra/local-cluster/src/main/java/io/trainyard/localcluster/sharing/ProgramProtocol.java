@@ -11,14 +11,14 @@ import java.util.Objects;
  * @param newest the newest protocol of records that the program understands and sends
  * @param oldestCluster the least {@code newest} of a cluster in which its workers can work
  */
-record ProgramProtocol(String version, int newest, int oldestCluster) {
+public record ProgramProtocol(String version, int newest, int oldestCluster) {
   /**
    * Releases up to 0.3.0 state no protocol and cannot be told apart, so all count as the last of
    * them. An older one trains until it is offered a newer task, and then reports UPGRADE NEEDED.
    */
   static final ProgramProtocol UNSTATED = new ProgramProtocol("0.3.0 or earlier", 3, 2);
 
-  static final String OTHER_VERSION = "This computer has Trainyard ";
+  public static final String OTHER_VERSION = "This computer has Trainyard ";
 
   /** Sharing came with protocol 2. */
   static final ProgramProtocol OWN =

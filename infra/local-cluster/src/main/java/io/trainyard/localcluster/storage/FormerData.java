@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.storage;
 
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.localcluster.HomeLock;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

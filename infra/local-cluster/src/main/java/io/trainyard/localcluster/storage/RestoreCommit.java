@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.storage;
 
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.localcluster.HomeLock;
-import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

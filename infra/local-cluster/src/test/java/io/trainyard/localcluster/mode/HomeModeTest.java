@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.running.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

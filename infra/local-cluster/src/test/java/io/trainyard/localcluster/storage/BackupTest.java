@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.localcluster.LocalSecrets;
+import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -3,8 +3,8 @@ package io.trainyard.store.kafka;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.localcluster.ServicesForTests;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.running.ServicesForTests;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import java.io.IOException;

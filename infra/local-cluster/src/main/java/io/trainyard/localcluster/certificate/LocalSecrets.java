@@ -1,0 +1,58 @@
+package io.trainyard.localcluster.certificate;
+
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.HomeLock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The secrets of the default and the full local cluster, which have the same access token. */
+public record LocalSecrets(TrainyardHome home) {
+  /** Whether other computers may have got them since the sharing began. */
+  public boolean areShared() {
+    return folders().stream().anyMatch(folder -> Files.exists(folder.sharedClusterFile()));
+  }
+
+  /** Forgets the invitations and the computers that have joined. */
+  public void endSharing() throws IOException {
+    for (LocalClusterFolder folder : folders()) {
+      PatientFiles.delete(folder.sharedClusterFile());
+    }
+  }
+
+  /**
+   * Replaces the token. The next start creates passwords and certificates, because it finds none.
+   *
+   * @throws LocalClusterException if a local cluster runs
+   */
+  public void replace() throws IOException {
+    replace(true);
+  }
+
+  /** The same, but it can keep the token, which the user's scripts know. */
+  public void replace(boolean alsoToken) throws IOException {
+    HomeLock lock = HomeLock.acquire(home.clusterLock());
+    try (lock) {
+      endSharing();
+      for (LocalClusterFolder folder : folders()) {
+        // First, because only the old password opens it.
+        ClusterCertificate.delete(folder);
+        folder.deletePassword();
+      }
+      if (alsoToken) {
+        PatientFiles.delete(home.tokenFile());
+        var unused = home.token();
+      }
+    }
+  }
+
+  private List<LocalClusterFolder> folders() {
+    return Stream.of(Topology.standard(), Topology.full())
+        .map(topology -> new LocalClusterFolder(home.localClusterFolder(topology.name())))
+        .toList();
+  }
+}

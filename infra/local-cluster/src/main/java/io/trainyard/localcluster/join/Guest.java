@@ -1,0 +1,119 @@
+package io.trainyard.localcluster.join;
+
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.sharing.ClusterMembers;
+import io.trainyard.localcluster.sharing.GatewayAddress;
+import io.trainyard.localcluster.sharing.GatewayRefusal;
+import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.JoinException;
+import io.trainyard.localcluster.sharing.JoinException.Obstacle;
+import io.trainyard.localcluster.sharing.JoinToken;
+import io.trainyard.localcluster.sharing.JoinedCluster;
+import io.trainyard.localcluster.sharing.JoinedHome;
+import io.trainyard.localcluster.sharing.ProgramProtocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/**
+ * Makes this computer a member of another one's cluster, or ends that. Starts nothing. Blocking.
+ */
+public record Guest(TrainyardHome own) {
+  /** What the other computer has said to the leaving. */
+  public enum Farewell {
+    HEARD,
+    UNREACHABLE,
+    UNKNOWN_THERE
+  }
+
+  /** Returns the name that this computer has got. */
+  public String join(Invitation invitation, String name) throws IOException, InterruptedException {
+    JoinedHome joined = new JoinedHome(own);
+    refuseIfInUse();
+    joined.checkSpace();
+    JoinedCluster cluster = ask(invitation, name);
+    new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
+    joined.create(cluster);
+    return cluster.membership().computer();
+  }
+
+  /** The gateways of all versions refuse only in sentences, which begin alike. */
+  private static JoinedCluster ask(Invitation invitation, String name) {
+    JoinToken token = invitation.token();
+    GatewayAddress gateway = invitation.gateway();
+    try {
+      return gateway.call(
+          token.fingerprint(),
+          client ->
+              new JoinedCluster(
+                  client.host(),
+                  gateway.port(),
+                  token.fingerprint(),
+                  client.join(token.secret(), name),
+                  gateway.hosts()));
+    } catch (GatewayRefusal e) {
+      String sentence = String.valueOf(e.getMessage());
+      if (sentence.startsWith(ClusterMembers.WRONG_TOKEN)) {
+        throw new JoinException(Obstacle.EXPIRED, sentence, e);
+      }
+      throw sentence.startsWith(ProgramProtocol.OTHER_VERSION)
+          ? new JoinException(Obstacle.OTHER_VERSION, sentence, e)
+          : e;
+    }
+  }
+
+  /** An idle embedded mode is no obstacle: merely opening the window starts it. */
+  private void refuseIfInUse() throws IOException {
+    Optional<LocalClusterStatus> running = new SupervisorClient(own).status();
+    if (running.isPresent() && !running.get().isEmbedded()) {
+      throw new JoinException(
+          Obstacle.IN_USE,
+          "A local cluster is running; stop it with `trainyard down` before you join another one.");
+    }
+    if (running.isPresent()
+        && Files.exists(LocalClusterFolder.of(own, Topology.embedded()).demandFile())) {
+      throw new JoinException(
+          Obstacle.IN_USE,
+          "The embedded mode is at work; wait, or stop it with `trainyard down` before you join.");
+    }
+  }
+
+  /** Empty unless it has joined one. */
+  public Optional<JoinedCluster> cluster() throws IOException {
+    JoinedHome joined = new JoinedHome(own);
+    return joined.exists()
+        ? Optional.of(JoinedCluster.read(joined.folder().joinedClusterFile()))
+        : Optional.empty();
+  }
+
+  /** The listener is called before the workers stop, if they run. */
+  public Farewell leave(JoinedCluster cluster, Runnable stopping)
+      throws IOException, InterruptedException {
+    LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(own.active()));
+    if (end.isNeeded()) {
+      stopping.run();
+      end.shutDown();
+    }
+    Farewell farewell = reportTo(cluster);
+    PatientFiles.deleteTree(own.joined());
+    return farewell;
+  }
+
+  private static Farewell reportTo(JoinedCluster cluster) {
+    try {
+      cluster.gateway().leave(cluster.membership().secret());
+      return Farewell.HEARD;
+    } catch (IOException e) {
+      return Farewell.UNREACHABLE;
+    } catch (LocalClusterException e) {
+      return Farewell.UNKNOWN_THERE;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.trainyard.localcluster.running;
+
+import io.trainyard.localcluster.mode.MoveProgress;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the lines that the program for moves prints. For one thread. */
+final class MoveOutput {
+  private static final Pattern PROGRESS = Pattern.compile("move (copy|audit) (\\d{1,3})");
+  private static final String NOTE = "note ";
+  private static final String FAILED = "failed ";
+
+  private final DataMove.Listener listener;
+  private final String from;
+  private Optional<String> failure = Optional.empty();
+
+  private boolean leftOut;
+
+  MoveOutput(String from, DataMove.Listener listener) {
+    this.from = from;
+    this.listener = listener;
+  }
+
+  /** Ignores the lines of its log. */
+  void read(String line) {
+    Matcher progress = PROGRESS.matcher(line);
+    if (progress.matches()) {
+      MoveProgress.Step step =
+          MoveProgress.Step.valueOf(progress.group(1).toUpperCase(Locale.ROOT));
+      listener.progress(new MoveProgress(from, step, Integer.parseInt(progress.group(2))));
+    } else if (line.startsWith(NOTE)) {
+      leftOut = true;
+      listener.note(line.substring(NOTE.length()));
+    } else if (line.startsWith(FAILED)) {
+      failure = Optional.of(line.substring(FAILED.length()));
+    }
+  }
+
+  /** Whether the copy lacks something that the source has. */
+  boolean leftOut() {
+    return leftOut;
+  }
+
+  /** Why it ended with this exit code, as a sentence. */
+  String failure(int exitCode) {
+    return failure.orElse("The program that copies it ended with exit code " + exitCode + ".");
+  }
+}
