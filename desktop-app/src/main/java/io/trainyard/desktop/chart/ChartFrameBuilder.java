@@ -3,7 +3,6 @@ package io.trainyard.desktop.chart;
 import io.trainyard.desktop.chart.ChartFrame.Curve;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Drawing;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

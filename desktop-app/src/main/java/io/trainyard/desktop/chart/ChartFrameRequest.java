@@ -1,7 +1,6 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.desktop.chart.items.AxisRange;
 import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.Arrays;
 
 /**

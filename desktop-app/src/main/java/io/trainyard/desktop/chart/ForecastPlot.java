@@ -2,11 +2,9 @@ package io.trainyard.desktop.chart;
 
 import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
-import io.trainyard.desktop.chart.items.ItemAxis;
-import io.trainyard.desktop.chart.items.ItemAxis.Tick;
-import io.trainyard.desktop.chart.items.ItemPlot;
-import io.trainyard.desktop.chart.items.ItemPlot.Mark;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.desktop.chart.items.AxisRange;
-import io.trainyard.desktop.chart.items.ItemAxis.Tick;
-import io.trainyard.desktop.chart.items.ItemAxisTicks;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;

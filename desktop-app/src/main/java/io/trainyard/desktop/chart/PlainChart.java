@@ -1,8 +1,6 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.desktop.chart.items.ItemAxis;
-import io.trainyard.desktop.chart.items.ItemPlot;
-import io.trainyard.desktop.chart.items.ItemPlot.Mark;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.ThemePalette;

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.text.NumberFormat;
 import java.util.Locale;
 import javafx.geometry.Insets;

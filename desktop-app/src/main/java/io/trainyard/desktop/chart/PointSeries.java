@@ -1,7 +1,6 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.contract.telemetry.Counting;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.cluster;
 
-import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.ClusterFile;

@@ -3,7 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.UserAgents;
-import io.trainyard.desktop.home.SavedCluster;
+import io.trainyard.desktop.preferences.SavedCluster;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;

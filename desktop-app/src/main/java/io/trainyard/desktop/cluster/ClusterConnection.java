@@ -2,7 +2,7 @@ package io.trainyard.desktop.cluster;
 
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.log.LogBuffer;
+import io.trainyard.desktop.live.LogBuffer;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 

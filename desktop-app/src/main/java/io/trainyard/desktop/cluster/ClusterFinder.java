@@ -1,6 +1,6 @@
 package io.trainyard.desktop.cluster;
 
-import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.desktop.preferences.DesktopSettings;
 import java.util.Optional;
 
 /** Finds the selected cluster. Blocking, so do not use it on the JavaFX thread. */

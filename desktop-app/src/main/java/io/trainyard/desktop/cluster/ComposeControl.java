@@ -2,7 +2,7 @@ package io.trainyard.desktop.cluster;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
-import io.trainyard.desktop.home.SavedCluster;
+import io.trainyard.desktop.preferences.SavedCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.compose.ComposeFolder;
 import io.trainyard.localcluster.compose.ComposeTool;

@@ -1,7 +1,7 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.download.Download;
-import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;

@@ -1,13 +1,10 @@
 package io.trainyard.desktop.control;
 
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.material2.Material2AL;
 
 /** Creates buttons. */
 public final class Buttons {
@@ -41,17 +38,6 @@ public final class Buttons {
     button.getStyleClass().add("quiet");
     button.setAccessibleText(text);
     button.setTooltip(new Tooltip(text));
-    return button;
-  }
-
-  /** The main action of the pages that list models. */
-  public static Button newTraining(PageContext context) {
-    Button button =
-        primary(
-            Material2AL.ADD,
-            context.texts().get("training.title"),
-            () -> context.navigation().open(PageName.TRAINING));
-    button.setId("new-training");
     return button;
   }
 

@@ -4,7 +4,6 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchState;
-import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Arrays;
@@ -67,14 +66,6 @@ public enum StatusTone {
       case STARTING, STOPPING -> WARNING;
       case SILENT, RESTARTING -> DANGER;
       case WAITING, DOWN -> NEUTRAL;
-    };
-  }
-
-  public static StatusTone of(WorkerActivity.State state) {
-    return switch (state) {
-      case BUSY, HELPING, IDLE -> SUCCESS;
-      case LOST -> DANGER;
-      case UNKNOWN -> NEUTRAL;
     };
   }
 }

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.kind;
 
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.nio.file.Path;

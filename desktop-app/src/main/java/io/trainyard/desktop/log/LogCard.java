@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.live.LogBuffer;
 import io.trainyard.desktop.log.LogSearch.Shown;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;

@@ -1,12 +1,17 @@
 package io.trainyard.desktop.page;
 
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
+import org.kordamp.ikonli.material2.Material2AL;
 
 /**
  * A page of the window, created once and reused. Its title is that of its entry in the side bar,
@@ -84,5 +89,16 @@ public abstract class Page implements AutoCloseable {
   @Override
   public void close() {
     onHidden();
+  }
+
+  /** Returns the main button of the pages that list models. */
+  protected static Button newTrainingButton(PageContext context) {
+    Button button =
+        Buttons.primary(
+            Material2AL.ADD,
+            context.texts().get("training.title"),
+            () -> context.navigation().open(PageName.TRAINING));
+    button.setId("new-training");
+    return button;
   }
 }

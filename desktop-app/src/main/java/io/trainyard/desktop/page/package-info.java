@@ -1,4 +1,4 @@
-/** The pages of the window, one package for each, and the services they share. */
+/** The pages of the window, one package for each. No page knows another. */
 @NullMarked
 package io.trainyard.desktop.page;
 

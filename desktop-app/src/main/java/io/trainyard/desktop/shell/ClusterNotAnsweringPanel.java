@@ -2,10 +2,10 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import javafx.geometry.Pos;
 import javafx.scene.Node;

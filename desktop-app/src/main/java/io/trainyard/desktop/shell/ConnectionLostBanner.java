@@ -2,9 +2,9 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Insets;

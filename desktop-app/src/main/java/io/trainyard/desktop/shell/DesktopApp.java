@@ -2,7 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.StartIntent;
-import io.trainyard.desktop.home.DesktopSettingsStore;
+import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.DaemonThreads;

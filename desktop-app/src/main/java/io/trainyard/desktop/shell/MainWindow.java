@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.ShortenedTextTooltips;
-import io.trainyard.desktop.home.DesktopSettings;
-import io.trainyard.desktop.home.WindowBounds;
-import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.preferences.DesktopSettings;
+import io.trainyard.desktop.preferences.WindowBounds;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;

@@ -1,11 +1,11 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.UserNotifications.Action;
+import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.shell.UserNotifications.Action;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
-import io.trainyard.desktop.shell.UserNotifications.Notification;
 import java.util.Locale;
 import javafx.animation.PauseTransition;
 import javafx.scene.AccessibleRole;

@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;

@@ -1,8 +1,8 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.page.Page;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.compare.ComparePage;
 import io.trainyard.desktop.page.datasets.DatasetsPage;
 import io.trainyard.desktop.page.home.HomePage;

@@ -3,7 +3,7 @@ package io.trainyard.desktop.shell;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;

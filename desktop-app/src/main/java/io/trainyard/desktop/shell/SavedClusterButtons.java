@@ -1,11 +1,11 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.home.DesktopSettings;
-import io.trainyard.desktop.home.SavedCluster;
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.preferences.DesktopSettings;
+import io.trainyard.desktop.preferences.SavedCluster;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;

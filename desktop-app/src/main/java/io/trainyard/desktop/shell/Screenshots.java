@@ -2,7 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.theme.Theme;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
 import java.util.Locale;

@@ -1,10 +1,11 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.context.UserNotifications;
+import io.trainyard.desktop.context.UserNotifications.Action;
+import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.KeyboardFocus;
-import io.trainyard.desktop.shell.UserNotifications.Action;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
-import io.trainyard.desktop.shell.UserNotifications.Notification;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.download.Download;
 import io.trainyard.desktop.cluster.StartIntent;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.mode.MoveProgress;

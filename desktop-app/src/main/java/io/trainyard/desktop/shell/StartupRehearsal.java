@@ -1,6 +1,6 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.context.PageName;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
 import javafx.beans.value.ChangeListener;

@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.client.http.Multipart;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.ItemDrawing;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.models.Thumbnails;
+import io.trainyard.desktop.shared.model.Thumbnails;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;

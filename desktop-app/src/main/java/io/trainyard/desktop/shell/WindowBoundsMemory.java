@@ -1,6 +1,6 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.desktop.home.WindowBounds;
+import io.trainyard.desktop.preferences.WindowBounds;
 import io.trainyard.desktop.task.UiThread;
 import java.util.List;
 import javafx.animation.PauseTransition;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

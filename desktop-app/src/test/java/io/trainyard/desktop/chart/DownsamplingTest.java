@@ -2,7 +2,6 @@ package io.trainyard.desktop.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries.Axis;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.trainyard.desktop.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.desktop.WindowThread;
-import io.trainyard.desktop.chart.items.AxisRange;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.desktop.theme.ThemePalette;

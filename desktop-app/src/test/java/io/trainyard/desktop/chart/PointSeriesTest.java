@@ -6,7 +6,6 @@ import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Drawing;
 import io.trainyard.desktop.chart.PointSeries.Point;
-import io.trainyard.desktop.chart.items.AxisRange;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,6 @@ package io.trainyard.desktop.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.chart.items.AxisRange;
-import io.trainyard.desktop.chart.items.ItemAxisTicks;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 

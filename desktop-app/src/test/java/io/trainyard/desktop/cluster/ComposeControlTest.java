@@ -2,7 +2,7 @@ package io.trainyard.desktop.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.home.SavedCluster;
+import io.trainyard.desktop.preferences.SavedCluster;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;

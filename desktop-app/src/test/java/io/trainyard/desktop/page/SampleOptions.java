@@ -14,7 +14,7 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
-import io.trainyard.desktop.choice.ModelOptions;
+import io.trainyard.desktop.shared.choice.ModelOptions;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

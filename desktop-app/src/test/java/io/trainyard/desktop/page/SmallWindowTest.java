@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.home.HomePage;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.page.FakeWindow;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
-import io.trainyard.desktop.shell.UserNotifications.Notification;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

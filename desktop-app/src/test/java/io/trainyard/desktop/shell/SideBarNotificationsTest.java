@@ -3,9 +3,9 @@ package io.trainyard.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.desktop.WindowThread;
-import io.trainyard.desktop.shell.UserNotifications.Action;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
-import io.trainyard.desktop.shell.UserNotifications.Notification;
+import io.trainyard.desktop.context.UserNotifications.Action;
+import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;

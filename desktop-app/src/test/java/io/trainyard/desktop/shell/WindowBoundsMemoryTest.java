@@ -2,7 +2,7 @@ package io.trainyard.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.home.WindowBounds;
+import io.trainyard.desktop.preferences.WindowBounds;
 import java.util.List;
 import javafx.geometry.Rectangle2D;
 import org.junit.jupiter.api.Test;

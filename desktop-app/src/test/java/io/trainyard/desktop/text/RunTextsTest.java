@@ -11,7 +11,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.page.SampleRuns;
-import io.trainyard.desktop.page.run.RemainingTime;
+import io.trainyard.desktop.shared.runs.RemainingTime;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,10 @@
 package io.trainyard.desktop.chart.items;
 
+import io.trainyard.desktop.chart.AxisRange;
+import io.trainyard.desktop.chart.ItemAxis;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.ItemPlot;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
-import io.trainyard.desktop.chart.items.ItemAxis.Tick;
 import io.trainyard.desktop.control.LabelFactory;
 import java.util.HashMap;
 import java.util.List;

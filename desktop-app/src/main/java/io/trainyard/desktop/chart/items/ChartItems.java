@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart.items;
 
+import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.trainyard.desktop.chart.items;
 
+import io.trainyard.desktop.chart.ItemPlot;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
-import io.trainyard.desktop.chart.items.ItemPlot.Mark;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.ThemePalette;

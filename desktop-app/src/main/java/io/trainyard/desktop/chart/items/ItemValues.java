@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart.items;
 
+import io.trainyard.desktop.chart.ItemAxis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,10 @@
 package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.ChartTheme;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.ItemPlot;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
-import io.trainyard.desktop.chart.items.ItemAxis.Tick;
-import io.trainyard.desktop.chart.items.ItemPlot.Mark;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
 import java.util.stream.IntStream;

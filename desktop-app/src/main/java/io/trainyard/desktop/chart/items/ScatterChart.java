@@ -2,8 +2,10 @@ package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.AxisTitles;
 import io.trainyard.desktop.chart.ChartTheme;
+import io.trainyard.desktop.chart.ItemAxis;
+import io.trainyard.desktop.chart.ItemPlot;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
-import io.trainyard.desktop.chart.items.ItemPlot.Mark;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
 import javafx.geometry.Insets;

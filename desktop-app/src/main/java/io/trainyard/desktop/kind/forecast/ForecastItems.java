@@ -2,6 +2,7 @@ package io.trainyard.desktop.kind.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
@@ -11,7 +12,6 @@ import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
 package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;

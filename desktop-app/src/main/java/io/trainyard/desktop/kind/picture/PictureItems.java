@@ -1,13 +1,13 @@
 package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.client.FileToClassify;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.page.PageContext;
 import java.nio.file.Path;
 import java.util.List;
 

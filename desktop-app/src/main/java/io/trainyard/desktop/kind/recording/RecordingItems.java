@@ -1,6 +1,7 @@
 package io.trainyard.desktop.kind.recording;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.ExampleRequest;
@@ -10,7 +11,6 @@ import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.nio.file.Path;

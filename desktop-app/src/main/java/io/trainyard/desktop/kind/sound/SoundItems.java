@@ -1,12 +1,12 @@
 package io.trainyard.desktop.kind.sound;
 
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
-import io.trainyard.desktop.page.run.ComparisonCharts;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.shared.curves.ComparisonCharts;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.RunTexts;
 
 /**

@@ -12,6 +12,8 @@ import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
+import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
+import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;

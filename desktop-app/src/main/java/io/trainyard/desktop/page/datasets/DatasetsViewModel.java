@@ -8,6 +8,9 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.CoalescingRequest;
 import io.trainyard.desktop.task.RunningTask;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The stored datasets, the uploads and the selected entry. Use it on the JavaFX thread, which also
  * changes its properties.
  */
-public final class DatasetsViewModel {
+public final class DatasetsViewModel implements UploadPreviewViewModel.UploadList {
   private final DatasetApi api;
   private final TaskRunner tasks;
   private final Translations texts;
@@ -168,8 +171,8 @@ public final class DatasetsViewModel {
     return saved.isPresent();
   }
 
-  /** Changes when the user selects another entry, and not when an entry goes. */
-  Selection selection() {
+  @Override
+  public Selection selection() {
     return selection;
   }
 
@@ -290,13 +293,14 @@ public final class DatasetsViewModel {
     updateEntries();
   }
 
-  /** The options with which this window sent or changed an upload. */
-  Optional<UploadOptions> optionsOf(String uploadId) {
+  @Override
+  public Optional<UploadOptions> optionsOf(String uploadId) {
     return Optional.ofNullable(options.get(uploadId));
   }
 
   /** Lists a new or changed upload. */
-  DatasetEntry uploadChanged(StagedUpload staged, UploadOptions readWith) {
+  @Override
+  public DatasetEntry uploadChanged(StagedUpload staged, UploadOptions readWith) {
     options.put(staged.id(), readWith);
     listingQuery.invalidate();
     List<StagedUpload> all = new ArrayList<>(List.of(staged));
@@ -316,15 +320,15 @@ public final class DatasetsViewModel {
     entry.task().cancel();
   }
 
-  /** Shows the dataset that an upload has become. */
-  void uploadSaved(String uploadId, String datasetId) {
+  @Override
+  public void uploadSaved(String uploadId, String datasetId) {
     savedId = datasetId;
     selected.set(Optional.empty());
     uploadGone(uploadId);
   }
 
-  /** Lists the dataset that an upload has become, and keeps the selection. */
-  void uploadGone(String uploadId) {
+  @Override
+  public void uploadGone(String uploadId) {
     stagedUploads =
         new UploadList(
             stagedUploads.uploads().stream()

@@ -6,6 +6,7 @@ import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;

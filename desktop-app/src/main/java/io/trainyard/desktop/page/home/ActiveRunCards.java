@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.home;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

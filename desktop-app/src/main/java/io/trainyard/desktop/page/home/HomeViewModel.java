@@ -3,7 +3,7 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.page.runs.RunEntry;
+import io.trainyard.desktop.shared.runs.RunEntry;
 import java.util.Comparator;
 import java.util.List;
 

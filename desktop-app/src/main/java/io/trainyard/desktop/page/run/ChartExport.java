@@ -4,6 +4,7 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

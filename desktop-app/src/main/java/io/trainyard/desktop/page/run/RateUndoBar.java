@@ -6,7 +6,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
+import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

@@ -9,11 +9,14 @@ import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.chart.ValueAxisRange;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogCard;
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shared.curves.ChartFactory;
+import io.trainyard.desktop.shared.curves.ComparisonCharts;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -120,15 +123,10 @@ final class RunChartsView extends HBox implements AutoCloseable {
     }
   }
 
-  /** Second 0 of the time axis, in milliseconds since the epoch. */
-  static long origin(RunView run) {
-    return (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
-  }
-
   /** Switches to another run. */
   void show(RunTelemetry telemetry, RunView run) {
     log.show(telemetry.logBuffer());
-    long origin = origin(run);
+    long origin = ComparisonCharts.origin(run);
     String training = texts.get("run.curve.training");
     String validation = texts.get("run.curve.validation");
     loss.setSeries(

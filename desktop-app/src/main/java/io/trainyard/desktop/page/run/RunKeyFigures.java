@@ -9,6 +9,8 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Extremes;
 import io.trainyard.desktop.chart.PointSeries.Point;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.desktop.shared.runs.RemainingTime;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;

@@ -1,16 +1,16 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.change.ChangeBar;
-import io.trainyard.desktop.page.change.DatasetChanges;
-import io.trainyard.desktop.page.change.NewItemsCard;
-import io.trainyard.desktop.page.models.ModelUseView;
-import io.trainyard.desktop.page.models.TryPane;
-import io.trainyard.desktop.page.result.ResultView;
+import io.trainyard.desktop.page.run.result.ResultView;
+import io.trainyard.desktop.shared.change.ChangeBar;
+import io.trainyard.desktop.shared.change.DatasetChanges;
+import io.trainyard.desktop.shared.change.NewItemsCard;
+import io.trainyard.desktop.shared.model.ModelUseView;
+import io.trainyard.desktop.shared.model.TryPane;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.desktop.control.Sparkline;
 import io.trainyard.desktop.page.runs.RunCurves.Loaded;
+import io.trainyard.desktop.shared.runs.RunEntry;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.TableCell;

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.shared.runs.RunEntry;
 import java.util.Comparator;
 import java.util.function.Function;
 import javafx.scene.control.TableColumn;

@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.desktop.control.Buttons;
-import io.trainyard.desktop.page.runs.command.RunCommand;
-import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
+import io.trainyard.desktop.shared.command.RunCommand;
+import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;

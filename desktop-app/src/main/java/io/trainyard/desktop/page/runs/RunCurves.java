@@ -3,7 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.chart.PointSeries;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import java.time.Clock;

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.shared.runs.RunGrouping;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;

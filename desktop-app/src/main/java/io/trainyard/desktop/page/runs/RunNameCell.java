@@ -1,6 +1,9 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.shared.runs.RunEntry;
+import io.trainyard.desktop.shared.runs.RunEntryTexts;
+import io.trainyard.desktop.shared.runs.RunGroup;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;

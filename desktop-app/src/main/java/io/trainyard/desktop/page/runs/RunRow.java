@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.shared.runs.RunEntry;
 import java.time.Instant;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;

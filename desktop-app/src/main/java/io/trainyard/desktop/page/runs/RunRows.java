@@ -4,6 +4,8 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.shared.runs.RunEntry;
+import io.trainyard.desktop.shared.runs.RunGrouping;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

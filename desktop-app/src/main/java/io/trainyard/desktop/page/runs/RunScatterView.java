@@ -2,15 +2,16 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.chart.items.ChartItems;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
-import io.trainyard.desktop.chart.items.ItemAxis;
 import io.trainyard.desktop.chart.items.ItemChart;
 import io.trainyard.desktop.chart.items.ItemValues;
 import io.trainyard.desktop.chart.items.ScatterChart;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shared.runs.RunSetting;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;

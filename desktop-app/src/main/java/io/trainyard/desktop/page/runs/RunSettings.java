@@ -4,6 +4,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.shared.runs.RunSetting;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;

@@ -4,16 +4,18 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.page.runs.command.RunCommand;
-import io.trainyard.desktop.page.runs.command.RunCommandExecutor;
+import io.trainyard.desktop.shared.command.RunCommand;
+import io.trainyard.desktop.shared.command.RunCommandExecutor;
+import io.trainyard.desktop.shared.runs.RunGroup;
+import io.trainyard.desktop.shared.runs.RunGrouping;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
@@ -128,7 +130,7 @@ public final class RunsPage extends Page {
                 Material2OutlinedMZ.TUNE,
                 texts.get("search.new"),
                 () -> context.navigation().open(PageName.SEARCH)),
-            Buttons.newTraining(context)));
+            newTrainingButton(context)));
     build();
     bind();
     filters.show(tablePreferences.restore());

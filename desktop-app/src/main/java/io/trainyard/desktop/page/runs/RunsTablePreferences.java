@@ -1,6 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.home.DesktopSettingsStore;
+import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.KeyFigureLabel;
@@ -9,7 +10,6 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.choice.ModelOptions;
+import io.trainyard.desktop.shared.choice.ModelOptions;
 import java.util.List;
 import java.util.function.Supplier;
 

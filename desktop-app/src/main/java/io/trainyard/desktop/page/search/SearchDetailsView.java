@@ -2,10 +2,10 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Clock;

@@ -1,15 +1,15 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.items.ChartItems;
-import io.trainyard.desktop.chart.items.ItemAxis;
 import io.trainyard.desktop.chart.items.ItemChart;
 import io.trainyard.desktop.chart.items.ParallelCoordinatesChart;
 import io.trainyard.desktop.chart.items.ScatterChart;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Insets;

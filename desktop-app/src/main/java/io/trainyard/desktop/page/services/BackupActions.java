@@ -2,9 +2,9 @@ package io.trainyard.desktop.page.services;
 
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.FileChoosers;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.storage.Backup;
 import io.trainyard.localcluster.storage.Restore;

@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.dataset.ChunkMap;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;

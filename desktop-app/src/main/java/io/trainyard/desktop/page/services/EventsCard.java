@@ -2,12 +2,12 @@ package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.internal.text.EventText;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import java.time.ZoneId;

@@ -1,10 +1,10 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;

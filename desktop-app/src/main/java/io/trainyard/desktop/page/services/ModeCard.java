@@ -1,11 +1,11 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.desktop.cluster.StartIntent;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.install.SystemRequirements;
 import javafx.scene.control.Button;

@@ -222,7 +222,12 @@ record ServicesViewModel(
   private ServiceSummary worker(WorkerView worker) {
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
     List<String> facts = new ArrayList<>();
-    StatusTone tone = StatusTone.of(activity.state());
+    StatusTone tone =
+        switch (activity.state()) {
+          case BUSY, HELPING, IDLE -> StatusTone.SUCCESS;
+          case LOST -> StatusTone.DANGER;
+          case UNKNOWN -> StatusTone.NEUTRAL;
+        };
     if (tone != StatusTone.SUCCESS) {
       // Its last figures are old, and another worker may have its run.
       return new ServiceSummary(

@@ -1,14 +1,14 @@
 package io.trainyard.desktop.page.settings;
 
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.home.DesktopSettings;
 import io.trainyard.desktop.page.Page;
-import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.localcluster.home.TrainyardHome;

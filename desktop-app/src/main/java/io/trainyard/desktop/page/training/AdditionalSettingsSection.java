@@ -2,10 +2,10 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
-import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.home.DesktopSettingsStore;
+import io.trainyard.desktop.preferences.DesktopSettingsStore;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.ModelTypeColour;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.binding.Bindings;

@@ -2,7 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.choice.ModelOption;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.LocalFormats;
 import java.util.ArrayList;
 import java.util.List;

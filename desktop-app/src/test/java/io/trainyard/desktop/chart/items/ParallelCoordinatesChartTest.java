@@ -3,6 +3,7 @@ package io.trainyard.desktop.chart.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.theme.ActiveTheme;

@@ -3,6 +3,8 @@ package io.trainyard.desktop.chart.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.desktop.chart.AxisRange;
+import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.ScoreTexts;

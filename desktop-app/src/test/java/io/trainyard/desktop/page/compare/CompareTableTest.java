@@ -12,7 +12,7 @@ import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.SampleRuns;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;

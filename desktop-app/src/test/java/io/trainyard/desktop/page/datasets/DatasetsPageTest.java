@@ -26,6 +26,7 @@ import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.datasets.preview.ColumnRole;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;

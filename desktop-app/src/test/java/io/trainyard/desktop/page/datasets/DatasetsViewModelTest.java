@@ -18,6 +18,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;

@@ -20,6 +20,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
-import io.trainyard.desktop.log.LogBuffer;
+import io.trainyard.desktop.live.LogBuffer;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

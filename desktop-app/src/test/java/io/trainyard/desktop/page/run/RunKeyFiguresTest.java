@@ -11,6 +11,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;

@@ -12,6 +12,7 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.shared.runs.RunGroup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

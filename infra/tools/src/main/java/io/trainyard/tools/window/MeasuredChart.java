@@ -6,7 +6,7 @@ import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.chart.ValueAxisRange;
-import io.trainyard.desktop.home.DesktopSettings;
+import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.desktop.task.UiThread;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;

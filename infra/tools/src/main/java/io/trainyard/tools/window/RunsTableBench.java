@@ -2,12 +2,12 @@ package io.trainyard.tools.window;
 
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
-import io.trainyard.desktop.home.DesktopSettingsStore;
+import io.trainyard.desktop.context.Navigation;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.UserNotifications;
 import io.trainyard.desktop.live.RunFeedFactory;
-import io.trainyard.desktop.page.Navigation;
-import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.runs.RunsPage;
-import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.task.UiThread;
 import io.trainyard.desktop.text.Language;

@@ -6,7 +6,6 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Pos;

@@ -10,7 +10,6 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.FieldCommit;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;

@@ -14,7 +14,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.datasets.DatasetsViewModel;
 import io.trainyard.desktop.page.datasets.FakeDatasetApi;
-import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;

@@ -16,7 +16,6 @@ import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.datasets.DatasetsViewModel;
 import io.trainyard.desktop.page.datasets.FakeDatasetApi;
-import io.trainyard.desktop.page.datasets.UploadPreviewViewModel;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;

@@ -1,5 +1,0 @@
-/** The dataset that the forms propose, and the models that they offer for it. */
-@NullMarked
-package io.trainyard.desktop.choice;
-
-import org.jspecify.annotations.NullMarked;

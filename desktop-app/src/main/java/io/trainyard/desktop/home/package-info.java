@@ -1,5 +1,0 @@
-/** The settings that the control center keeps between starts, in desktop.json. */
-@NullMarked
-package io.trainyard.desktop.home;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The parts of pages that change a dataset: corrected labels, new items, and the version that they
- * make. Start at {@code DatasetChanges}.
- */
-@NullMarked
-package io.trainyard.desktop.page.change;
-
-import org.jspecify.annotations.NullMarked;

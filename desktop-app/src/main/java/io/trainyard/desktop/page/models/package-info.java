@@ -1,5 +1,0 @@
-/** The tabs of a model that try it, and that save, label and share it. */
-@NullMarked
-package io.trainyard.desktop.page.models;
-
-import org.jspecify.annotations.NullMarked;

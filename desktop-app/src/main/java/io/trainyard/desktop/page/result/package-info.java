@@ -1,5 +1,0 @@
-/** The part of a run's page that says how good its model is, and why it errs. */
-@NullMarked
-package io.trainyard.desktop.page.result;
-
-import org.jspecify.annotations.NullMarked;

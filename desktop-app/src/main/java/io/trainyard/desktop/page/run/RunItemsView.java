@@ -1,0 +1,66 @@
+package io.trainyard.desktop.page.run;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
+import io.trainyard.desktop.shared.dataset.DatasetEntry;
+import io.trainyard.desktop.shared.dataset.ItemsCards;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.util.Objects;
+import javafx.scene.control.ScrollPane;
+
+/** Some items of the dataset that a run learns. Use it on the JavaFX thread. */
+public final class RunItemsView extends ScrollPane {
+  private final PageContext context;
+
+  private final ItemsCards items;
+  private final Selection selection = new Selection();
+  private String asked = "";
+
+  private record Loaded(DatasetView dataset, SampleList list) {}
+
+  public RunItemsView(PageContext context) {
+    this.context = context;
+
+    items = new ItemsCards(context.texts());
+    setContent(items);
+    setFitToWidth(true);
+    setHbarPolicy(ScrollBarPolicy.NEVER);
+    setId("run-items");
+    getStylesheets().add(StyleSheets.sheet("page/datasets/datasets.css"));
+  }
+
+  /** Loads the items once for each run. */
+  public void show(RunView run) {
+    if (asked.equals(run.runId())) {
+      return;
+    }
+    selection.changed();
+    asked = run.runId();
+    items.clear();
+    items.setNote("");
+    context.start(
+        selection.guard(
+            BackgroundTask.unlisted(run.runId(), progress -> load(run))
+                .onSuccess(this::fill)
+                .onFailure(
+                    failure ->
+                        items.setNote(FailureMessage.of(context.texts(), failure).happened()))));
+  }
+
+  private Loaded load(RunView run) {
+    String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
+    DatasetView dataset = context.client().datasets().find(ref);
+    return new Loaded(dataset, new DatasetApi(context.connection()).samples(dataset));
+  }
+
+  private void fill(Loaded loaded) {
+    items.setNote(loaded.dataset().name());
+    items.show(new DatasetEntry.Stored(loaded.dataset()), loaded.list());
+  }
+}

@@ -1,0 +1,174 @@
+package io.trainyard.desktop.page.run.result;
+
+import io.trainyard.client.RunsClient;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The assessment of a run's model, and what the user does about it. Use it on the JavaFX thread.
+ */
+final class ResultViewModel {
+
+  /** A model without a threshold answers the more probable class. */
+  static final double NO_THRESHOLD = 0.5;
+
+  private final PageContext context;
+  private final ReadOnlyObjectWrapper<Optional<Assessment>> assessment =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyObjectWrapper<Optional<Exception>> failure =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyDoubleWrapper threshold = new ReadOnlyDoubleWrapper(NO_THRESHOLD);
+  private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper(false);
+  private @Nullable RunView run;
+
+  private record Loaded(Assessment assessment, double threshold) {}
+
+  ResultViewModel(PageContext context) {
+    this.context = context;
+  }
+
+  /** Empty until it is loaded. */
+  ReadOnlyObjectProperty<Optional<Assessment>> assessment() {
+    return assessment.getReadOnlyProperty();
+  }
+
+  /** Why the assessment could not be loaded. */
+  ReadOnlyObjectProperty<Optional<Exception>> failure() {
+    return failure.getReadOnlyProperty();
+  }
+
+  /** The threshold that is stored with the model. */
+  ReadOnlyDoubleProperty threshold() {
+    return threshold.getReadOnlyProperty();
+  }
+
+  /** Whether an action is in progress. */
+  ReadOnlyBooleanProperty busy() {
+    return busy.getReadOnlyProperty();
+  }
+
+  /** Switches to a run that has succeeded. */
+  void show(RunView next) {
+    run = next;
+    assessment.set(Optional.empty());
+    load();
+  }
+
+  void load() {
+    RunView shown = Objects.requireNonNull(run);
+    failure.set(Optional.empty());
+    context.start(
+        BackgroundTask.unlisted(shown.runId(), progress -> fetch(shown))
+            .onSuccess(
+                loaded ->
+                    ifShown(
+                        shown,
+                        () -> {
+                          threshold.set(loaded.threshold());
+                          assessment.set(Optional.of(loaded.assessment()));
+                        }))
+            .onFailure(cause -> ifShown(shown, () -> failure.set(Optional.of(cause)))));
+  }
+
+  /** Loads some items of the dataset. The result is complete without them. */
+  void loadSamples(Consumer<List<ItemSample>> show) {
+    RunView shown = Objects.requireNonNull(run);
+    String dataset = Objects.requireNonNullElse(shown.datasetId(), shown.dataset());
+    context.start(
+        BackgroundTask.unlisted(dataset, progress -> context.client().datasets().samples(dataset))
+            .onSuccess(list -> ifShown(shown, () -> show.accept(list.samples())))
+            .orLog("A result shows no samples"));
+  }
+
+  private Loaded fetch(RunView of) {
+    try {
+      Assessment found = context.client().models().assessment(of.runId(), 0, 0);
+      Double stored =
+          found.curve() == null ? null : context.client().models().find(of.runId()).threshold();
+      return new Loaded(found, Objects.requireNonNullElse(stored, NO_THRESHOLD));
+    } catch (TrainyardException e) {
+      if (!isNotFound(e)) {
+        throw e;
+      }
+      // The model was deleted, or the master is too old to assess it.
+      return new Loaded(
+          Assessment.of(Objects.requireNonNull(of.result()), classNames(of)), NO_THRESHOLD);
+    }
+  }
+
+  /** If the dataset was deleted, the classes keep their numbers. */
+  private List<String> classNames(RunView of) {
+    try {
+      return context
+          .client()
+          .datasets()
+          .find(Objects.requireNonNullElse(of.datasetId(), of.dataset()))
+          .labels();
+    } catch (TrainyardException e) {
+      if (!isNotFound(e)) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  private static boolean isNotFound(TrainyardException e) {
+    return e.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;
+  }
+
+  void storeThreshold(double value) {
+    request(
+        "result.threshold.store",
+        id -> context.client().models().setThreshold(id, value),
+        model -> load());
+  }
+
+  /** Starts the run that a finding proposes, and opens it. */
+  void train(Remedy remedy) {
+    request("result.remedy.train", id -> start(remedy, id), context::openNewRun);
+  }
+
+  private RunView start(Remedy remedy, String runId) {
+    RunsClient runs = context.client().runs();
+    return remedy
+        .continueRequest()
+        .map(more -> runs.proceed(runId, more))
+        .or(() -> remedy.cloneRequest().map(changes -> runs.vary(runId, changes)))
+        .orElseGet(() -> runs.find(runs.submit(remedy.trainRequest().orElseThrow()).runId()));
+  }
+
+  private <T> void request(String key, Function<String, T> call, Consumer<T> answer) {
+    RunView shown = Objects.requireNonNull(run);
+    busy.set(true);
+    context
+        .run(
+            context.texts().get(key),
+            progress -> call.apply(shown.runId()),
+            done -> ifShown(shown, () -> answer.accept(done)))
+        .onEnd(() -> busy.set(false));
+  }
+
+  private void ifShown(RunView asked, Runnable action) {
+    if (run != null && run.runId().equals(asked.runId())) {
+      action.run();
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The part of a run's page that says how good its model is, and why it errs. */
+@NullMarked
+package io.trainyard.desktop.page.run.result;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The commands on runs, such as pause, archive and export, with their dialogs. */
-@NullMarked
-package io.trainyard.desktop.page.runs.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.trainyard.desktop.shared.change;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.NameDialog;
+import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.application.Platform;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+
+/** Offers the classes or tags of a dataset, and a label to type. Use it on the JavaFX thread. */
+public final class LabelMenu extends MenuButton {
+  private final DatasetChanges changes;
+  private final Supplier<String> current;
+  private final Consumer<String> give;
+
+  /**
+   * Creates the menu.
+   *
+   * @param current the label that the item has so far
+   */
+  public LabelMenu(
+      DatasetChanges changes, String title, Supplier<String> current, Consumer<String> give) {
+    super(title);
+    this.changes = changes;
+    this.current = current;
+    this.give = give;
+    getStyleClass().add("small");
+    setMinWidth(USE_PREF_SIZE);
+    // An empty menu would not open.
+    getItems().add(new MenuItem(""));
+    setOnShowing(event -> fill());
+    setOnShown(
+        event -> {
+          if (changes.labels().numbers()) {
+            hide();
+            Platform.runLater(changes.selection().guardAction(this::typeNumber));
+          }
+        });
+  }
+
+  private void fill() {
+    LabelSet labels = changes.labels();
+    List<String> names = labels.names(changes.draft().get());
+    Consumer<String> pick =
+        changes.selection().guardAnswer(name -> give.accept(labels.picked(current.get(), name)));
+    getItems().clear();
+    for (String name : names) {
+      CheckMenuItem item = new CheckMenuItem(name);
+      item.setMnemonicParsing(false);
+      item.setSelected(labels.tags() && labels.parts(current.get()).contains(name));
+      item.setOnAction(event -> pick.accept(name));
+      getItems().add(item);
+    }
+    Translations texts = changes.context().texts();
+    String title = texts.get(labels.tags() ? "change.newTag" : "change.newClass");
+    MenuItem typed =
+        Buttons.menuItem(
+            title + "…",
+            () -> NameDialog.ask(this, texts, title, "", text -> true).ifPresent(pick));
+    getItems().add(typed);
+  }
+
+  /** The range of the other labels shows a slip of one digit. */
+  private void typeNumber() {
+    Translations texts = changes.context().texts();
+    LocalFormats formats = texts.formats();
+    NumberLabel label =
+        ((OneNumber) LabelType.of(changes.versions().get().orElseThrow().shown())).scale();
+    String title =
+        texts.get(
+            "change.number",
+            formats.amount(label.levels().lowest()),
+            formats.amount(label.levels().highest()));
+    Consumer<String> typed = changes.selection().guardAnswer(give);
+    NameDialog.ask(this, texts, title, "", text -> TypedNumber.read(text, formats).isPresent())
+        .flatMap(text -> TypedNumber.read(text, formats))
+        .ifPresent(typed);
+  }
+}

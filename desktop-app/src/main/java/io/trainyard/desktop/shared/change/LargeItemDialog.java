@@ -1,0 +1,92 @@
+package io.trainyard.desktop.shared.change;
+
+import io.trainyard.desktop.text.Translations;
+import java.util.Optional;
+import javafx.beans.value.ChangeListener;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+/** Shows the items of a grid large, one after the other. For one use on the JavaFX thread. */
+final class LargeItemDialog {
+  private final Translations texts;
+  private final ItemGrid grid;
+  private final Dialog<ButtonType> dialog = new Dialog<>();
+  private final Node previous;
+  private final Node next;
+  private int index;
+  private boolean awaited;
+
+  LargeItemDialog(Translations texts, ItemGrid grid, int first) {
+    this.texts = texts;
+    this.grid = grid;
+    this.index = first;
+    previous = button("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, -1);
+    next = button("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, 1);
+    dialog
+        .getDialogPane()
+        .getButtonTypes()
+        .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+  }
+
+  private Node button(String key, ButtonBar.ButtonData role, int step) {
+    ButtonType type = new ButtonType(texts.get(key), role);
+    dialog.getDialogPane().getButtonTypes().add(type);
+    Node button = dialog.getDialogPane().lookupButton(type);
+    button.addEventFilter(
+        ActionEvent.ACTION,
+        event -> {
+          event.consume();
+          move(step);
+        });
+    return button;
+  }
+
+  private void pressed(KeyEvent key) {
+    if (key.getCode() == KeyCode.LEFT || key.getCode() == KeyCode.RIGHT) {
+      key.consume();
+      move(key.getCode() == KeyCode.LEFT ? -1 : 1);
+    }
+  }
+
+  void show(Parent over) {
+    // The next page of items arrives later.
+    ChangeListener<Number> loaded =
+        (o, before, now) -> {
+          if (awaited) {
+            draw();
+          }
+        };
+    grid.redraws().addListener(loaded);
+    dialog.setOnHidden(event -> grid.redraws().removeListener(loaded));
+    dialog.initOwner(over.getScene().getWindow());
+    dialog.getDialogPane().getStylesheets().addAll(over.getStylesheets());
+    draw();
+    dialog.show();
+  }
+
+  private void move(int step) {
+    index = Math.max(0, Math.min(grid.source().size() - 1, index + step));
+    grid.moveTo(index, /* range= */ false);
+    draw();
+  }
+
+  private void draw() {
+    Optional<ListedItem> item =
+        index < grid.source().size() ? grid.source().at(index) : Optional.empty();
+    awaited = item.isEmpty();
+    item.ifPresent(
+        found -> {
+          dialog.setTitle(found.name());
+          dialog.getDialogPane().setContent(new ItemViews(texts).large(found));
+        });
+    previous.setDisable(index == 0);
+    next.setDisable(index >= grid.source().size() - 1);
+  }
+}

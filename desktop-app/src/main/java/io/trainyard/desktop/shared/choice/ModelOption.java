@@ -1,0 +1,41 @@
+package io.trainyard.desktop.shared.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a form offers to train: a model type from scratch, or the MLP behind a pretrained encoder.
+ */
+public record ModelOption(ModelType type, boolean pretrained) {
+  public static final ModelOption PRETRAINED = new ModelOption(ModelType.MLP, true);
+
+  /** The model type from scratch. */
+  public static ModelOption of(ModelType type) {
+    return new ModelOption(type, false);
+  }
+
+  /** The option that leads to a run with these settings. */
+  public static ModelOption of(ModelType type, Hyperparameters settings) {
+    return new ModelOption(type, Encoder.of(settings).isPresent());
+  }
+
+  /** All options, beginning with the most accurate one for photos. */
+  public static List<ModelOption> all() {
+    return Stream.concat(
+            Stream.of(PRETRAINED), ModelType.mostAccurateFirst().stream().map(ModelOption::of))
+        .toList();
+  }
+
+  /** Whether a run can set the hyperparameter. An encoder sees each picture once, unchanged. */
+  public boolean has(HyperparameterDefinition<?> one) {
+    return one.defaultOf(type).isPresent()
+        && (pretrained
+            ? one.group() != HyperparameterDefinition.Group.AUGMENTATION
+            : one != HyperparameterCatalog.ENCODER && one != HyperparameterCatalog.FINE_TUNE);
+  }
+}

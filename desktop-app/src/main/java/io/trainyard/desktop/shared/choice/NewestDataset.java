@@ -1,0 +1,26 @@
+package io.trainyard.desktop.shared.choice;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Proposes the user's newest dataset to a form, but each only once, so that a choice stays. */
+public final class NewestDataset {
+  private String proposed = "";
+
+  /**
+   * The name to select; empty if the user has no dataset, or has added none since the last call.
+   */
+  public Optional<String> next(List<DatasetView> stored) {
+    Optional<DatasetView> newest =
+        stored.stream()
+            .filter(
+                dataset -> !dataset.synthetic() && !dataset.hasName(TaskRequest.DEFAULT_DATASET))
+            .max(Comparator.comparing(DatasetView::storedAt))
+            .filter(dataset -> !dataset.id().equals(proposed));
+    newest.ifPresent(dataset -> proposed = dataset.id());
+    return newest.map(DatasetView::name);
+  }
+}

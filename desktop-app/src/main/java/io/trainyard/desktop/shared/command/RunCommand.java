@@ -1,0 +1,62 @@
+package io.trainyard.desktop.shared.command;
+
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import java.util.List;
+import java.util.Locale;
+
+/** The commands on runs. */
+public enum RunCommand {
+  OPEN,
+  PAUSE,
+  RESUME,
+  CANCEL,
+  STEER,
+  RETRY,
+  CONTINUE,
+  CLONE,
+  EDIT,
+  ARCHIVE,
+  UNARCHIVE,
+  EXPORT,
+  REMOVE;
+
+  /** The resource bundle key of the menu text. */
+  public String key() {
+    return "runs.command." + name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the command applies to all these runs. Some commands need exactly one. */
+  public boolean appliesTo(List<RunView> runs) {
+    return !runs.isEmpty()
+        && (runs.size() == 1 || !needsOneRun())
+        && runs.stream().allMatch(this::appliesTo);
+  }
+
+  public boolean needsOneRun() {
+    return this == OPEN || this == STEER || this == CONTINUE || this == CLONE || this == EDIT;
+  }
+
+  /**
+   * Whether the command is offered for all trials of a search together. A search itself starts,
+   * pauses and ends its trials.
+   */
+  public boolean isForTrialsOfSearches() {
+    return this == ARCHIVE || this == UNARCHIVE || this == EXPORT || this == REMOVE;
+  }
+
+  private boolean appliesTo(RunView run) {
+    boolean ended = run.state().isTerminal();
+    return switch (this) {
+      case OPEN, CLONE, EDIT -> true;
+      case PAUSE -> !ended && run.state() != RunState.PAUSED && run.state() != RunState.PAUSING;
+      case RESUME -> run.state() == RunState.PAUSED || run.state() == RunState.PAUSING;
+      case CANCEL, STEER -> !ended;
+      case RETRY -> ended && run.state() != RunState.SUCCEEDED;
+      case CONTINUE -> ended && (run.result() == null || !run.result().keptFrozenEncoder());
+      case EXPORT, REMOVE -> ended;
+      case ARCHIVE -> ended && !run.archived();
+      case UNARCHIVE -> run.archived();
+    };
+  }
+}

@@ -1,0 +1,186 @@
+package io.trainyard.desktop.shared.command;
+
+import io.trainyard.client.RunsClient;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.context.UserNotifications.Action;
+import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.shared.runs.RunEntry;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** Executes commands on runs. Confirms destructive ones and offers to undo archiving. */
+public final class RunCommandExecutor {
+  private final PageContext context;
+  private final Translations texts;
+  private final RunDialogs dialogs;
+  private final RunImportExport files;
+  private final Set<List<Object>> pending = new HashSet<>();
+
+  public RunCommandExecutor(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+    this.dialogs = new RunDialogs(texts);
+    this.files = new RunImportExport(context);
+  }
+
+  /** Imports a file that another cluster exported. */
+  public void importRuns(@Nullable Window over) {
+    files.importRuns(over);
+  }
+
+  public void execute(RunCommand command, List<RunView> runs, @Nullable Window over) {
+    if (runs.isEmpty()) {
+      return;
+    }
+    RunView first = runs.get(0);
+    switch (command) {
+      case OPEN -> context.navigation().openRun(first.runId());
+      case CLONE -> context.navigation().cloneWithEdits(first);
+      case PAUSE -> callForEach(command, runs, RunsClient::pause);
+      case RESUME -> callForEach(command, runs, RunsClient::resume);
+      case RETRY -> callForEach(command, runs, RunsClient::retry);
+      case CANCEL ->
+          dialogs.confirm(
+              over,
+              texts.get("runs.confirm.cancel", runs.size(), RunTexts.name(first)),
+              texts.get("runs.confirm.cancelText"),
+              texts.get(command.key()),
+              () -> callForEach(command, runs, RunsClient::cancel));
+      case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);
+      case STEER -> dialogs.steer(over, first, request -> steer(first, request));
+      case CONTINUE -> dialogs.continueRun(over, first, request -> proceed(runs, request));
+      case EDIT ->
+          dialogs.edit(
+              over,
+              first,
+              request -> callForEach(command, runs, (client, id) -> client.annotate(id, request)));
+      case ARCHIVE -> archive(runs, true);
+      case UNARCHIVE -> archive(runs, false);
+      case EXPORT ->
+          dialogs.export(
+              over,
+              texts.get("runs.exportTitle", runs.size(), RunTexts.name(first)),
+              runs,
+              withDatasets -> files.export(runs, withDatasets, over));
+    }
+  }
+
+  public void proceed(List<RunView> runs, ContinueRequest request) {
+    callForEach(RunCommand.CONTINUE, runs, (client, id) -> client.proceed(id, request));
+  }
+
+  private interface RunCall {
+    RunView send(RunsClient client, String runId);
+  }
+
+  private void callForEach(RunCommand command, List<RunView> runs, RunCall call) {
+    run(command, runs, call, () -> {});
+  }
+
+  private void run(RunCommand command, List<RunView> runs, RunCall call, Runnable then) {
+    List<Object> key = List.of(command, runs.stream().map(RunView::runId).toList());
+    // A double click must not start two runs.
+    if ((command == RunCommand.RETRY || command == RunCommand.CONTINUE) && !pending.add(key)) {
+      return;
+    }
+    AtomicInteger done = new AtomicInteger();
+    BlockingWork<List<RunView>> work =
+        progress -> {
+          RunsClient client = context.client().runs();
+          List<RunView> answers = new ArrayList<>();
+          for (RunView run : runs) {
+            progress.report((double) answers.size() / runs.size(), RunTexts.name(run));
+            answers.add(call.send(client, run.runId()));
+            done.set(answers.size());
+          }
+          return answers;
+        };
+    context
+        .start(
+            BackgroundTask.of(texts.get(command.key()), work)
+                .onSuccess(
+                    answers -> {
+                      answers.forEach(context.connection()::updateRun);
+                      if (answers.size() == 1
+                          && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
+                        context.navigation().openRun(answers.get(0).runId());
+                      }
+                      then.run();
+                    })
+                .onFailure(failure -> failed(command, runs.get(done.get()), failure)))
+        .onEnd(() -> pending.remove(key));
+  }
+
+  /** The dialog has closed, and the user may be on another page. */
+  private void failed(RunCommand command, RunView run, Exception failure) {
+    String request = new RunTexts(texts).request(texts.get(command.key()), run);
+    context.notifications().failed(request, failure);
+  }
+
+  public void steer(RunView run, SteerRequest request) {
+    callForEach(RunCommand.STEER, List.of(run), (client, id) -> client.steer(id, request));
+  }
+
+  private void archive(List<RunView> runs, boolean away) {
+    RunCommand command = away ? RunCommand.ARCHIVE : RunCommand.UNARCHIVE;
+    run(
+        command,
+        runs,
+        (client, id) -> client.annotate(id, AnnotateRequest.archived(away)),
+        () -> {
+          if (away) {
+            context
+                .notifications()
+                .show(
+                    Kind.INFO,
+                    texts.get("runs.archived", runs.size(), RunTexts.name(runs.get(0))),
+                    "",
+                    List.of(new Action(texts.get("runs.undo"), () -> archive(runs, false))));
+          }
+        });
+  }
+
+  /** Deletes runs and searches after a confirmation. */
+  public void remove(List<RunEntry> entries, @Nullable Window over) {
+    List<RunView> runs = entries.stream().flatMap(entry -> entry.runs().stream()).toList();
+    dialogs.confirm(
+        over,
+        texts.get("runs.confirm.remove", runs.size(), RunTexts.name(runs.get(0))),
+        texts.get("runs.confirm.removeText"),
+        texts.get(RunCommand.REMOVE.key()),
+        () -> removeConfirmed(entries));
+  }
+
+  private void removeConfirmed(List<RunEntry> entries) {
+    context.run(
+        texts.get(RunCommand.REMOVE.key()),
+        progress -> {
+          entries.forEach(entry -> remove(context.client(), entry));
+          return entries.size();
+        },
+        count -> context.connection().refresh());
+  }
+
+  /** A search keeps its best model, which has a label, as an ordinary run. */
+  private static void remove(TrainyardClient client, RunEntry entry) {
+    entry
+        .searchId()
+        .ifPresentOrElse(
+            client.searches()::remove,
+            () -> entry.runs().forEach(run -> client.runs().remove(run.runId())));
+  }
+}

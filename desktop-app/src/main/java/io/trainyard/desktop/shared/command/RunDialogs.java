@@ -1,0 +1,194 @@
+package io.trainyard.desktop.shared.command;
+
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.hyperparameter.ContinueFields;
+import io.trainyard.desktop.control.hyperparameter.SteeringFields;
+import io.trainyard.desktop.shared.model.ForecastNotices;
+import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBar.ButtonData;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** Non-blocking dialogs for commands on runs. Use it on the JavaFX thread. */
+record RunDialogs(Translations texts) {
+  private static final double WIDTH = 400;
+
+  void confirm(@Nullable Window over, String title, String text, String yes, Runnable action) {
+    // The ellipsis of the menu item announced this question.
+    Dialog<ButtonType> dialog = dialog(over, title, yes.replace("…", ""));
+    ConfirmationDialogs.preferNo(dialog);
+    dialog.getDialogPane().setContent(LabelFactory.wrapped(text, "muted"));
+    show(dialog, action);
+  }
+
+  private static void show(Dialog<ButtonType> dialog, Runnable onYes) {
+    Node yes = dialog.getDialogPane().lookupButton(dialog.getDialogPane().getButtonTypes().get(0));
+    yes.addEventHandler(ActionEvent.ACTION, event -> onYes.run());
+    dialog.show();
+  }
+
+  /** Asks whether to include the datasets. */
+  void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
+    boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
+    CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+    Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
+    dialog
+        .getDialogPane()
+        .setContent(
+            new VBox(
+                12,
+                LabelFactory.wrapped(texts.get("runs.exportText"), "muted"),
+                ForecastNotices.historyWarning(texts, forecasts),
+                withDatasets));
+    show(dialog, () -> then.accept(withDatasets.isSelected()));
+  }
+
+  /** Asks for a new learning rate, a new number of epochs, or both. */
+  void steer(@Nullable Window over, RunView run, Consumer<SteerRequest> then) {
+    SteeringFields steering = new SteeringFields(texts, run);
+    VBox fields =
+        new VBox(
+            6,
+            label("training.rate"),
+            steering.rate(),
+            label("runs.epochsInAll"),
+            steering.epochs(),
+            steering.hint(),
+            steering.anyway());
+    String title = texts.get("runs.steerTitle", RunTexts.name(run));
+    showForm(over, title, fields, steering::request, then)
+        .disableProperty()
+        .bind(steering.unusable());
+  }
+
+  /** Asks for the number of additional epochs and, if there is a choice, where to start. */
+  void continueRun(@Nullable Window over, RunView run, Consumer<ContinueRequest> then) {
+    ContinueFields input = new ContinueFields(texts, run, run.hyperparameters().epochs());
+
+    Label wrong = LabelFactory.wrapped("", "field-hint", "wrong");
+    wrong
+        .textProperty()
+        .bind(
+            input
+                .epochs()
+                .textProperty()
+                .map(typed -> input.fault().map(fault -> fault.text(texts)).orElse("")));
+    VBox fields = new VBox(6, label("runs.moreEpochs"), input.epochs(), wrong, input.fromBest());
+    String title = texts.get("runs.continueTitle", RunTexts.name(run));
+    showForm(over, title, fields, input::request, then)
+        .disableProperty()
+        .bind(wrong.textProperty().isNotEmpty());
+  }
+
+  /** Asks for name, tags and notes. */
+  void edit(@Nullable Window over, RunView run, Consumer<AnnotateRequest> then) {
+    TextField name = new TextField(Objects.requireNonNullElse(run.name(), ""));
+    TextField tags = new TextField(String.join(", ", run.tags()));
+    TextArea notes = new TextArea(Objects.requireNonNullElse(run.notes(), ""));
+    notes.setPrefRowCount(5);
+    notes.setWrapText(true);
+    VBox fields =
+        new VBox(
+            6,
+            label("training.name"),
+            name,
+            label("training.tags"),
+            tags,
+            label("runs.notes"),
+            notes);
+    showForm(
+        over,
+        texts.get("runs.editTitle", RunTexts.name(run)),
+        fields,
+        () ->
+            new AnnotateRequest(
+                name.getText().strip(), tagList(tags.getText()), notes.getText(), null),
+        then);
+  }
+
+  private Label label(String key) {
+    return LabelFactory.of(texts.get(key), "field-label");
+  }
+
+  private static List<String> tagList(String text) {
+    return Arrays.stream(text.split(",", -1)).map(String::strip).filter(t -> !t.isEmpty()).toList();
+  }
+
+  /**
+   * Shows a dialog that stays open with an error while the input is invalid. Returns the button
+   * that confirms.
+   */
+  private <T> Node showForm(
+      @Nullable Window over, String title, VBox fields, Supplier<T> read, Consumer<T> then) {
+    Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.apply"));
+    Label wrong = LabelFactory.wrapped("", "field-hint", "wrong");
+    fields.getChildren().add(wrong);
+    fields.setPrefWidth(WIDTH);
+    dialog.getDialogPane().setContent(fields);
+    Node yes = dialog.getDialogPane().lookupButton(dialog.getDialogPane().getButtonTypes().get(0));
+    yes.addEventFilter(
+        ActionEvent.ACTION,
+        event -> {
+          try {
+            T value = read.get();
+            then.accept(value);
+          } catch (TrainyardException e) {
+            wrong.setText(limitOf(e.problem()));
+            event.consume();
+          }
+        });
+    Node first = fields.lookup(".text-field");
+    dialog.setOnShown(event -> first.requestFocus());
+    dialog.show();
+    return yes;
+  }
+
+  /** What the field that the problem names may contain. */
+  private String limitOf(Problem problem) {
+    return texts
+        .find("training.fault." + problem.field())
+        .orElseGet(() -> FailureMessage.happened(texts, problem));
+  }
+
+  private Dialog<ButtonType> dialog(@Nullable Window over, String title, String yes) {
+    Dialog<ButtonType> dialog = new Dialog<>();
+    if (over != null) {
+      dialog.initOwner(over);
+      dialog.getDialogPane().getStylesheets().setAll(over.getScene().getStylesheets());
+    }
+    dialog.setTitle(title);
+    dialog.setHeaderText(title);
+    dialog.getDialogPane().setPrefWidth(WIDTH);
+    dialog
+        .getDialogPane()
+        .getButtonTypes()
+        .addAll(
+            new ButtonType(yes, ButtonData.OK_DONE),
+            new ButtonType(texts.get("runs.no"), ButtonData.CANCEL_CLOSE));
+    return dialog;
+  }
+}

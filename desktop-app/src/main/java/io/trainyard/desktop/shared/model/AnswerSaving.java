@@ -1,0 +1,58 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.internal.file.FileNames;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.text.Translations;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.scene.Node;
+import javafx.stage.FileChooser;
+
+/** Saves answers as a CSV file where the user wants it. Use it on the JavaFX thread. */
+public record AnswerSaving(PageContext context) {
+  /** Writes the file, on a background thread. */
+  public interface Content {
+    void writeTo(Path destination) throws IOException;
+  }
+
+  /**
+   * Asks for the place and saves.
+   *
+   * @param source the file or folder that was answered; the dialog starts beside it
+   */
+  void save(Node owner, Path source, Content content) {
+    Translations texts = context.texts();
+    FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
+    Path folder = source.toAbsolutePath().getParent();
+    if (folder != null && Files.isDirectory(folder)) {
+      chooser.setInitialDirectory(folder.toFile());
+    }
+    String name = String.valueOf(source.getFileName()).replaceFirst("\\.[^.]*$", "");
+    chooser.setInitialFileName(texts.get("models.file.name", name));
+    save(owner, chooser, content);
+  }
+
+  /** The same for a forecast from a model's own history. */
+  public void saveForecast(Node owner, String model, Content content) {
+    Translations texts = context.texts();
+    FileChooser chooser = FileChoosers.file(texts.get("result.forecast.save"));
+    chooser.setInitialFileName(texts.get("models.forecast.name", FileNames.of(model)));
+    save(owner, chooser, content);
+  }
+
+  private void save(Node owner, FileChooser chooser, Content content) {
+    File destination = FileChoosers.save(chooser, owner.getScene().getWindow());
+    if (destination != null) {
+      context.run(
+          chooser.getTitle(),
+          progress -> {
+            content.writeTo(destination.toPath());
+            return destination;
+          },
+          saved -> context.succeeded(context.texts().get("models.file.saved"), saved.toString()));
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.internal.label.ClassColumns;
+import io.trainyard.contract.model.Remarks;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The beginning of a CSV file with answers, as the master writes it: the user's columns, the
+ * answer, then the columns of {@link Remarks}.
+ *
+ * @param total how many rows the file has
+ * @param unfamiliar how many of them are unlike the training data
+ * @param unanswered how many have no answer
+ * @param notes about the whole file
+ */
+record AnsweredTable(
+    Path file,
+    List<String> columns,
+    List<List<String>> first,
+    long total,
+    long unfamiliar,
+    long unanswered,
+    List<String> notes) {
+  static final int MAX_SHOWN = 1000;
+  static final int REMARK_COLUMNS = 2;
+
+  /** Blocks; its memory does not grow with the file. */
+  static AnsweredTable read(Path csv, List<String> notes) throws IOException {
+    try (BufferedReader reader = Files.newBufferedReader(csv)) {
+      List<String> columns =
+          ClassColumns.before(
+              plain(Csv.read(reader).orElseThrow(() -> new EOFException(csv.toString()))));
+      int mark = columns.size() - REMARK_COLUMNS;
+      List<List<String>> first = new ArrayList<>();
+      long total = 0;
+      long unfamiliar = 0;
+      long unanswered = 0;
+      for (var row = Csv.read(reader); row.isPresent(); row = Csv.read(reader)) {
+        unfamiliar += row.get().get(mark).equals(Remarks.cell(true)) ? 1 : 0;
+        unanswered += row.get().get(mark - 1).isEmpty() ? 1 : 0;
+        if (total++ < MAX_SHOWN) {
+          first.add(plain(row.get().subList(0, columns.size())));
+        }
+      }
+      return new AnsweredTable(csv, columns, first, total, unfamiliar, unanswered, notes);
+    }
+  }
+
+  /** The cells without the apostrophes that only spreadsheets need. */
+  private static List<String> plain(List<String> cells) {
+    return cells.stream().map(Csv::withoutApostrophe).toList();
+  }
+}

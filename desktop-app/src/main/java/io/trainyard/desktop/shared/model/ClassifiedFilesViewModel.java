@@ -1,0 +1,157 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.model.Remarks;
+import io.trainyard.desktop.kind.FileBatches;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.task.TaskRunner;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies many pictures or text files with one model, and sorts them, the least certain first.
+ * Use it on the JavaFX thread.
+ */
+final class ClassifiedFilesViewModel {
+  private final ModelApi api;
+  private final TaskRunner tasks;
+  private final Translations texts;
+  private final ObservableList<ClassifiedFile> pictures = FXCollections.observableArrayList();
+  private final ReadOnlyBooleanWrapper running = new ReadOnlyBooleanWrapper(false);
+  private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(0);
+  private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
+  private @Nullable RunningTask task;
+
+  ClassifiedFilesViewModel(ModelApi api, TaskRunner tasks, Translations texts) {
+    this.api = api;
+    this.tasks = tasks;
+    this.texts = texts;
+  }
+
+  /** The pictures classified so far, the least certain first. */
+  ObservableList<ClassifiedFile> pictures() {
+    return pictures;
+  }
+
+  ReadOnlyBooleanProperty running() {
+    return running.getReadOnlyProperty();
+  }
+
+  /** The classified share of all pictures, 0 to 1. */
+  ReadOnlyDoubleProperty progress() {
+    return progress.getReadOnlyProperty();
+  }
+
+  /** Why not all pictures were classified; empty without an error. */
+  ReadOnlyStringProperty error() {
+    return error.getReadOnlyProperty();
+  }
+
+  /** Classifies files. Stops an earlier classification. */
+  void start(ModelRow model, List<Path> given) {
+    cancel();
+    pictures.clear();
+    error.set("");
+    progress.set(0);
+    running.set(true);
+    RunningTask now =
+        tasks.start(
+            BackgroundTask.of(
+                    texts.get("models.sorting", model.name()),
+                    reporter -> classify(model.runId(), given, reporter))
+                .onSuccess(count -> {})
+                .onFailure(failure -> error.set(FailureMessage.of(texts, failure).happened())));
+    task = now;
+    now.onEnd(() -> ended(now));
+  }
+
+  private void ended(RunningTask which) {
+    if (which.equals(task) || task == null) {
+      running.set(false);
+    }
+  }
+
+  void cancel() {
+    RunningTask old = task;
+    task = null;
+    if (old != null) {
+      old.cancel();
+    }
+  }
+
+  /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
+  String csv() {
+    boolean numbers = pictures.stream().anyMatch(picture -> picture.number() != null);
+    Stream<String> tags =
+        pictures.stream()
+            .filter(picture -> picture.tags() != null)
+            .limit(1)
+            .flatMap(picture -> PredictedTags.inOrder(picture.classes()))
+            .map(ClassProbability::label);
+    List<String> columns = new ArrayList<>(List.of("file"));
+    columns.addAll(numbers ? PredictedNumber.COLUMNS : PredictedTags.columns(tags));
+    columns.add(Remarks.UNFAMILIAR);
+    pictures.stream()
+        .flatMap(picture -> picture.classColumns().stream())
+        .distinct()
+        .forEach(columns::add);
+    return pictures.stream()
+        .sorted(Comparator.comparing(ClassifiedFile::file))
+        .map(picture -> Csv.lineWithoutFormulas(picture.cells(columns.size())))
+        .collect(Collectors.joining("", Csv.line(columns), ""));
+  }
+
+  private int classify(String runId, List<Path> files, TaskProgressReporter reporter) {
+    new FileBatches(batch -> api.predictAll(runId, batch), texts)
+        .answer(
+            files,
+            reporter,
+            (answers, share) -> tasks.ui().execute(() -> add(answers, share, reporter)));
+    return files.size();
+  }
+
+  private void add(Map<Path, ItemPrediction> answers, double share, TaskProgressReporter reporter) {
+    if (!reporter.isCancelled()) {
+      List<ClassifiedFile> all = new ArrayList<>(pictures);
+      answers.forEach((file, answer) -> all.add(withShortError(ClassifiedFile.of(file, answer))));
+      all.sort(ClassifiedFile.LEAST_CERTAIN_FIRST);
+      pictures.setAll(all);
+      progress.set(share);
+    }
+  }
+
+  /** The command that installs a converter stands once, above the pictures. */
+  private ClassifiedFile withShortError(ClassifiedFile answer) {
+    Optional<String> note =
+        Optional.ofNullable(answer.error()).flatMap(ImportNote.FAULT_NO_CONVERTER::in);
+    if (note.isEmpty()) {
+      return answer;
+    }
+    error.set(answer.file().getFileName() + " " + texts.importNotes().of(note.get()) + ".");
+    return ClassifiedFile.unanswered(answer.file(), texts.get("models.noConverter"));
+  }
+}

@@ -1,0 +1,125 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.client.PictureFile;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.HeardClip;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.contract.model.ModelInputs;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.PictureUse.Fit;
+import io.trainyard.contract.model.PictureUse.Invert;
+import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.AssessedItem;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The model calls of the cluster, which block. Tests override them. */
+class ModelApi {
+  /** How many classes are returned for each of several pictures. */
+  static final int CLASSES_SHOWN = 3;
+
+  private final Supplier<TrainyardClient> client;
+
+  ModelApi(Supplier<TrainyardClient> client) {
+    this.client = client;
+  }
+
+  List<ModelView> list() {
+    return client.get().models().list().models();
+  }
+
+  /** Classifies an image with the model of a run, or with its newest checkpoint. */
+  Prediction predict(String runId, byte[] file) {
+    return client.get().models().predict(runId, PictureFile.of(file));
+  }
+
+  /** Classifies a row of a table, or the values of an item. */
+  Prediction predict(String runId, ItemRequest item) {
+    return client.get().models().predict(runId, item);
+  }
+
+  /** Classifies several image files. The answers are in the order of the files. */
+  List<ItemPrediction> predictAll(String runId, List<Path> pictures) {
+    return client
+        .get()
+        .models()
+        .predictPictures(runId, pictures, Invert.AUTO, Fit.AUTO, CLASSES_SHOWN)
+        .predictions();
+  }
+
+  /**
+   * Answers the rows or recordings of a file, and saves them as CSV.
+   *
+   * @return notes about the whole file
+   */
+  List<String> predictFile(String runId, Path file, Path answers, TransferProgress progress) {
+    return client
+        .get()
+        .models()
+        .withRemarks()
+        .withProbabilities()
+        .predictTable(runId, file, answers, progress)
+        .notes();
+  }
+
+  /** The training pictures that are most like an image; empty for a model without an encoder. */
+  List<AssessedItem.Place> similar(String runId, byte[] picture) {
+    return client.get().models().similar(runId, PictureFile.of(picture)).pictures();
+  }
+
+  /** A sound file as the model hears it. */
+  HeardClip clip(String runId, byte[] file) {
+    return client.get().models().clip(runId, file);
+  }
+
+  ModelDetails details(String runId) {
+    ModelInputs inputs = client.get().models().inputs(runId);
+    RunResult result = client.get().runs().find(runId).result();
+    return new ModelDetails(
+        inputs, result == null ? List.of() : classes(runId, result, inputs.labels()));
+  }
+
+  /** Counts the items of the verdict. */
+  private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
+    try {
+      return client.get().models().assessment(runId, 0, 0).current().classes().stream()
+          .map(
+              figures ->
+                  new ClassAccuracy(
+                      figures.name(), figures.items(), figures.correct(), figures.predicted()))
+          .toList();
+    } catch (TrainyardException e) {
+      if (e.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+      // The master is too old to assess a model.
+      return ClassAccuracy.of(result, names);
+    }
+  }
+
+  void download(String modelId, ModelFormat format, Path destination, TransferProgress progress) {
+    switch (format) {
+      case DL4J -> client.get().models().downloadWithEncoder(modelId, destination, progress);
+      case ONNX -> client.get().models().downloadOnnx(modelId, destination, progress);
+    }
+  }
+
+  void label(String runId, String label) {
+    client.get().models().label(runId, label);
+  }
+
+  void unlabel(String runId, String label) {
+    client.get().models().unlabel(runId, label);
+  }
+
+  void remove(String runId) {
+    client.get().models().remove(runId);
+  }
+}

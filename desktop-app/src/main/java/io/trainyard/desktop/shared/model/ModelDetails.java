@@ -1,0 +1,43 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.model.ModelInputs;
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.all.KindViews;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a model needs for a prediction, and how well it recognises each class.
+ *
+ * @param inputs null if the master is too old to tell; the model then takes pictures
+ * @param classes empty during training
+ */
+record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
+  static final ModelDetails UNKNOWN = new ModelDetails(null, List.of());
+
+  ModelDetails {
+    classes = List.copyOf(classes);
+  }
+
+  ModelItems items() {
+    return KindViews.itemsOf(inputs == null ? null : inputs.anyPreparation());
+  }
+
+  LabelType label() {
+    return inputs == null ? new OneClass(List.of()) : LabelType.of(inputs);
+  }
+
+  boolean containsHistory() {
+    Preparation preparation = inputs == null ? null : inputs.anyPreparation();
+    return preparation != null && preparation.containsHistory();
+  }
+
+  /** Whether one item can be given to both models. */
+  boolean takesSameInputs(ModelDetails other) {
+    return items().sameAs(other.items());
+  }
+}

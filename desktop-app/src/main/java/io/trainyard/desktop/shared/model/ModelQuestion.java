@@ -1,0 +1,53 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.contract.model.Prediction;
+import io.trainyard.desktop.shared.change.Subject;
+import io.trainyard.desktop.shared.change.TriedItemFiles;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** What the user asks the models about. */
+sealed interface ModelQuestion {
+  /** Asks a model. Blocks. */
+  Prediction ask(ModelApi api, String runId);
+
+  /** The item as one that can be added to a dataset. Blocks. */
+  Subject asNewItem(TriedItemFiles files) throws IOException;
+
+  /**
+   * A picture or a sound.
+   *
+   * @param file creates the file; called on a background thread
+   */
+  record FileItem(Supplier<byte[]> file) implements ModelQuestion {
+    @Override
+    public Prediction ask(ModelApi api, String runId) {
+      return api.predict(runId, file.get());
+    }
+
+    @Override
+    public Subject asNewItem(TriedItemFiles files) throws IOException {
+      return Subject.ofFile(files.write(file.get()));
+    }
+  }
+
+  /** A row of a table, or the values of an item. */
+  record Item(ItemRequest item) implements ModelQuestion {
+    @Override
+    public Prediction ask(ModelApi api, String runId) {
+      return api.predict(runId, item);
+    }
+
+    @Override
+    public Subject asNewItem(TriedItemFiles files) {
+      Map<String, String> cells = new LinkedHashMap<>();
+      Objects.requireNonNull(item.row())
+          .forEach((name, cell) -> cells.put(name, Objects.toString(cell, "")));
+      return Subject.ofRow(cells);
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.TaskRunner;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks one model and holds its latest prediction. Sends one request at a time; while it waits, it
+ * keeps only the newest question. Use it on the JavaFX thread.
+ */
+final class PredictionViewModel {
+  private final ModelApi api;
+  private final TaskRunner tasks;
+  private final SimilarPicturesViewModel similar;
+  private final ReadOnlyObjectWrapper<ModelRow> row = new ReadOnlyObjectWrapper<>();
+  private final ReadOnlyObjectWrapper<PredictionState> state =
+      new ReadOnlyObjectWrapper<>(new PredictionState.NoQuestion());
+  private final ReadOnlyObjectWrapper<Optional<ModelDetails>> details =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyObjectWrapper<Optional<DetailsFailure>> detailsFailure =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyBooleanWrapper pending = new ReadOnlyBooleanWrapper();
+  private @Nullable ModelQuestion nextQuestion;
+  private @Nullable ModelQuestion question;
+
+  /** Why the details are missing, and how to load them again. */
+  record DetailsFailure(Exception failure, Runnable retry) {}
+
+  PredictionViewModel(ModelRow row, ModelApi api, TaskRunner tasks) {
+    this.row.set(row);
+    this.api = api;
+    this.tasks = tasks;
+    this.similar = new SimilarPicturesViewModel(row.runId(), api, tasks);
+  }
+
+  ReadOnlyObjectProperty<ModelRow> row() {
+    return row.getReadOnlyProperty();
+  }
+
+  ReadOnlyObjectProperty<PredictionState> state() {
+    return state.getReadOnlyProperty();
+  }
+
+  /** The training pictures that are most like the picture of the latest prediction. */
+  ReadOnlyObjectProperty<SimilarPicturesViewModel.Found> similar() {
+    return similar.found();
+  }
+
+  Optional<ModelQuestion> question() {
+    return Optional.ofNullable(question);
+  }
+
+  /** Whether similar training pictures follow the answer to the question. */
+  boolean findsSimilar() {
+    return question instanceof ModelQuestion.FileItem
+        && details.get().map(known -> known.items().hasSimilarItems()).orElse(true)
+        && row.get().encoder() != null
+        && !row.get().learning();
+  }
+
+  /** Whether an answer is awaited; the state may still have the one before. */
+  ReadOnlyBooleanProperty pending() {
+    return pending.getReadOnlyProperty();
+  }
+
+  /** The inputs of the model and its accuracy for each class, once loaded. */
+  ReadOnlyObjectProperty<Optional<ModelDetails>> details() {
+    return details.getReadOnlyProperty();
+  }
+
+  /** Why the details could not be loaded; empty if they could, or while they are loaded. */
+  ReadOnlyObjectProperty<Optional<DetailsFailure>> detailsFailure() {
+    return detailsFailure.getReadOnlyProperty();
+  }
+
+  /**
+   * Loads the details.
+   *
+   * @param onEnd called when they are loaded or have failed to
+   */
+  void loadDetails(Runnable onEnd) {
+    detailsFailure.set(Optional.empty());
+    String run = runId();
+    tasks.start(
+        BackgroundTask.unlisted(run, progress -> api.details(run))
+            .onSuccess(loaded -> setDetails(loaded, onEnd))
+            .onFailure(failure -> detailsFailed(failure, onEnd)));
+  }
+
+  private void setDetails(ModelDetails loaded, Runnable onEnd) {
+    details.set(Optional.of(loaded));
+    onEnd.run();
+  }
+
+  private void detailsFailed(Exception failure, Runnable onEnd) {
+    if (failure instanceof TrainyardException known && known.code() == ErrorCode.NOT_FOUND) {
+      // An older master does not have this route.
+      setDetails(ModelDetails.UNKNOWN, onEnd);
+      return;
+    }
+    detailsFailure.set(Optional.of(new DetailsFailure(failure, () -> loadDetails(onEnd))));
+    onEnd.run();
+  }
+
+  String runId() {
+    return row.get().runId();
+  }
+
+  /** Updates the model. Repeats the prediction if it has a newer checkpoint. */
+  void update(ModelRow now) {
+    ModelRow before = row.get();
+    row.set(now);
+    // A stored threshold changes the estimate, and the answers with it.
+    boolean reassessed = !Objects.equals(now.estimate(), before.estimate());
+    boolean further =
+        reassessed
+            || now.checkpointIteration() != before.checkpointIteration()
+            || now.learning() != before.learning();
+    if ((before.learning() || reassessed) && !now.learning() && details.get().isPresent()) {
+      loadDetails(() -> {});
+    }
+    if (further) {
+      askAgain();
+    }
+  }
+
+  void askAgain() {
+    if (question != null) {
+      ask(question);
+    }
+  }
+
+  void ask(ModelQuestion newest) {
+    question = newest;
+    similar.clear();
+    if (pending.get()) {
+      nextQuestion = newest;
+      return;
+    }
+    pending.set(true);
+    if (!(state.get() instanceof PredictionState.Predicted)) {
+      state.set(new PredictionState.Predicting());
+    }
+    String run = runId();
+    tasks.start(
+        BackgroundTask.unlisted(run, progress -> newest.ask(api, run))
+            .onSuccess(answer -> finish(new PredictionState.Predicted(answer)))
+            .onFailure(failure -> finish(new PredictionState.Failed(failure))));
+  }
+
+  /** Removes the question and ignores the running request. */
+  void clear() {
+    question = null;
+    similar.clear();
+    nextQuestion = null;
+    state.set(new PredictionState.NoQuestion());
+  }
+
+  private void finish(PredictionState result) {
+    pending.set(false);
+    if (question == null) {
+      return;
+    }
+    state.set(result);
+    ModelQuestion waiting = nextQuestion;
+    nextQuestion = null;
+    if (waiting != null) {
+      ask(waiting);
+    } else if (result instanceof PredictionState.Predicted
+        && findsSimilar()
+        && question instanceof ModelQuestion.FileItem picture) {
+      similar.find(picture);
+    }
+  }
+}

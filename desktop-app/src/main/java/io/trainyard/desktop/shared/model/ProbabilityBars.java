@@ -1,0 +1,99 @@
+package io.trainyard.desktop.shared.model;
+
+import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.text.LocalFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import javafx.scene.control.Label;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+
+/**
+ * A share for each class as bars, in class order: its probability or accuracy. Shows at most ten.
+ */
+final class ProbabilityBars extends GridPane {
+  static final int MAX_CLASSES = 10;
+
+  private static final double MIN_METER_WIDTH = 16;
+
+  private final LocalFormats formats;
+  private final List<Bar> bars = new ArrayList<>();
+
+  ProbabilityBars(LocalFormats formats) {
+    this.formats = formats;
+    getStyleClass().add("class-bars");
+    ColumnConstraints meters =
+        new ColumnConstraints(MIN_METER_WIDTH, MIN_METER_WIDTH, Double.MAX_VALUE);
+    meters.setHgrow(Priority.ALWAYS);
+    getColumnConstraints().setAll(new ColumnConstraints(), meters);
+  }
+
+  /** Reuses the rows, so that the layout stays stable while the user draws. */
+  void show(Prediction prediction, int maxClasses) {
+    List<ClassProbability> classes = prediction.classes().stream().limit(maxClasses).toList();
+    PredictedTags tags = prediction.tags();
+    List<String> best = tags == null ? List.of(classes.get(0).label()) : tags.given();
+    show(mostProbable(classes), probability -> best.contains(probability.label()));
+  }
+
+  /** Shows the accuracy of the classes that the model recognises worst. */
+  void show(List<ClassAccuracy> classes) {
+    Set<ClassAccuracy> lowest = Set.copyOf(ClassAccuracy.lowest(classes, MAX_CLASSES));
+    List<ClassProbability> shown =
+        IntStream.range(0, classes.size())
+            .filter(i -> lowest.contains(classes.get(i)))
+            .mapToObj(
+                i -> new ClassProbability(i, classes.get(i).name(), classes.get(i).accuracy()))
+            .toList();
+    show(shown, probability -> false);
+  }
+
+  private void show(List<ClassProbability> shown, Predicate<ClassProbability> best) {
+    while (bars.size() < shown.size()) {
+      Bar bar = new Bar();
+      addRow(bars.size(), bar.name, bar.meter, bar.share);
+      bars.add(bar);
+    }
+    while (bars.size() > shown.size()) {
+      Bar bar = bars.remove(bars.size() - 1);
+      getChildren().removeAll(bar.name, bar.meter, bar.share);
+    }
+    for (int i = 0; i < shown.size(); i++) {
+      bars.get(i).show(shown.get(i), best.test(shown.get(i)));
+    }
+  }
+
+  /** The most likely classes, in class order. */
+  static List<ClassProbability> mostProbable(List<ClassProbability> likeliestFirst) {
+    return likeliestFirst.stream()
+        .limit(MAX_CLASSES)
+        .sorted(Comparator.comparingInt(ClassProbability::index))
+        .toList();
+  }
+
+  private final class Bar {
+    private final Label name = LabelFactory.wrapped("", "class-name");
+    private final ProgressMeter meter = new ProgressMeter();
+    private final Label share = LabelFactory.of("", "class-share");
+
+    void show(ClassProbability one, boolean best) {
+      name.setText(one.label());
+      meter.show(one.probability());
+      share.setText(formats.percent(one.probability()));
+      meter.setAccessibleText(one.label() + " " + share.getText());
+      Nodes.mark(meter, "best", best);
+      Nodes.mark(share, "best", best);
+    }
+  }
+}
