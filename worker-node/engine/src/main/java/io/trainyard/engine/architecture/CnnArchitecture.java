@@ -23,49 +23,52 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
   }
 
   private Optional<ShapeObstacle> tooSmall(ItemShape item) {
-    int side = 1;
+    int minSide = 1;
     for (int i = 0; i < filters.size(); i++) {
-      side = 2 * side + 2;
+      minSide = 2 * minSide + 2;
     }
-    if (item.length(0) >= side && item.length(1) >= side) {
+    if (item.length(0) >= minSide && item.length(1) >= minSide) {
       return Optional.empty();
     }
     String layers = HyperparameterCatalog.FILTERS.type().toText(filters);
     return Optional.of(
         ShapeObstacle.of(
-            CodedReason.of(ReasonCode.MODEL_PICTURES_TOO_SMALL, layers, side), filters.size()));
+            CodedReason.of(ReasonCode.MODEL_PICTURES_TOO_SMALL, layers, minSide), filters.size()));
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
-    return count(item, outputs, false);
+  public long parameterCount(ItemShape item, int outputSize) {
+    return count(item, outputSize, false);
   }
 
   @Override
-  public long multiplyAdds(ItemShape item, int outputs) {
-    return count(item, outputs, true);
+  public long multiplyAdds(ItemShape item, int outputSize) {
+    return count(item, outputSize, true);
   }
 
-  private long count(ItemShape item, int outputs, boolean atEachPixel) {
+  private long count(ItemShape item, int outputSize, boolean perPosition) {
     long sum = 0;
-    long channels = inputFormat().shape(item).get(0);
-    long rows = item.length(0);
-    long columns = item.length(1);
-    for (int size : filters) {
-      sum += (9 * channels + 1) * size * (atEachPixel ? (rows - 2) * (columns - 2) : 1);
-      channels = size;
-      rows = (rows - 2) / 2;
-      columns = (columns - 2) / 2;
+    long inChannels = inputFormat().shape(item).get(0);
+    long height = item.length(0);
+    long width = item.length(1);
+    for (int outChannels : filters) {
+      sum += (9 * inChannels + 1) * outChannels * (perPosition ? (height - 2) * (width - 2) : 1);
+      inChannels = outChannels;
+      height = (height - 2) / 2;
+      width = (width - 2) / 2;
     }
-    return sum + MlpArchitecture.parameters(channels * rows * columns, units, outputs);
+    return sum + MlpArchitecture.parameterCount(inChannels * height * width, units, outputSize);
   }
 
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
-    int[] two = {2, 2};
-    for (int size : filters) {
-      layers.add(layers.decaying(new ConvolutionLayer.Builder(3, 3)).nOut(size).build());
-      layers.add(new SubsamplingLayer.Builder(SubsamplingLayer.PoolingType.MAX, two, two).build());
+    int[] poolSize = {2, 2};
+    for (int outChannels : filters) {
+      layers.add(
+          layers.withWeightDecay(new ConvolutionLayer.Builder(3, 3)).nOut(outChannels).build());
+      layers.add(
+          new SubsamplingLayer.Builder(SubsamplingLayer.PoolingType.MAX, poolSize, poolSize)
+              .build());
     }
     layers.addDense(units, WeightInit.RELU);
   }

@@ -28,13 +28,13 @@ final class ColumnFeatures {
   /** A smaller spread counts as none; its reciprocal times a far value could overflow. */
   private static final double MIN_SPREAD = 1e-12;
 
-  private final int ofColumn;
+  private final int featuresPerColumn;
   private final int features;
   private final float[] parameters;
 
-  private ColumnFeatures(int columns, int ofColumn) {
-    this.ofColumn = ofColumn;
-    this.features = columns * ofColumn;
+  private ColumnFeatures(int columns, int featuresPerColumn) {
+    this.featuresPerColumn = featuresPerColumn;
+    this.features = columns * featuresPerColumn;
     this.parameters = new float[5 * features];
   }
 
@@ -42,8 +42,8 @@ final class ColumnFeatures {
    * The parameters of three layers with a weight and a bias for each feature: the features, the
    * {@link ColumnRelevance}, and the scales, whose biases are left out.
    */
-  static float[] parameters(Batch sample, Target target, int columns, int ofColumn) {
-    ColumnFeatures fitted = new ColumnFeatures(columns, ofColumn);
+  static float[] parameters(Batch sample, Target target, int columns, int featuresPerColumn) {
+    ColumnFeatures fitted = new ColumnFeatures(columns, featuresPerColumn);
     List<byte[]> bins = new ArrayList<>();
     float[] values = new float[sample.items()];
     for (int column = 0; column < columns; column++) {
@@ -52,16 +52,16 @@ final class ColumnFeatures {
       }
       float[] sorted = values.clone();
       Arrays.sort(sorted);
-      fitted.fit(column * ofColumn, sorted);
+      fitted.fit(column * featuresPerColumn, sorted);
       bins.add(ColumnRelevance.bins(values, sorted));
     }
-    fitted.weigh(ColumnRelevance.weights(sample, target, bins));
+    fitted.setRelevance(ColumnRelevance.weights(sample, target, bins));
     return fitted.parameters;
   }
 
-  private void weigh(double[] columns) {
+  private void setRelevance(double[] columns) {
     for (int feature = 0; feature < features; feature++) {
-      parameters[2 * features + feature] = (float) columns[feature / ofColumn];
+      parameters[2 * features + feature] = (float) columns[feature / featuresPerColumn];
     }
   }
 
@@ -75,15 +75,19 @@ final class ColumnFeatures {
       set(first, median, CLIP * (range < MIN_SPREAD ? 1 : range), 1);
       return;
     }
-    double quartiles = quantile(sorted, 0.75) - quantile(sorted, 0.25);
-    set(first, median, CLIP * (quartiles < MIN_SPREAD ? range / 2 : quartiles), 1);
+    double interquartileRange = quantile(sorted, 0.75) - quantile(sorted, 0.25);
+    set(
+        first,
+        median,
+        CLIP * (interquartileRange < MIN_SPREAD ? range / 2 : interquartileRange),
+        1);
     addSteps(first, sorted);
   }
 
   private void addSteps(int first, float[] sorted) {
     double from = quantile(sorted, TAIL);
-    for (int step = 1; step < ofColumn; step++) {
-      double to = quantile(sorted, TAIL + (1 - 2 * TAIL) * step / (ofColumn - 1));
+    for (int step = 1; step < featuresPerColumn; step++) {
+      double to = quantile(sorted, TAIL + (1 - 2 * TAIL) * step / (featuresPerColumn - 1));
       set(first + step, (from + to) / 2, (to - from) / SHARPNESS, SCALE_OF_STEP);
       from = to;
     }
@@ -106,7 +110,7 @@ final class ColumnFeatures {
     return true;
   }
 
-  private static double quantile(float[] sorted, double share) {
-    return sorted[(int) (share * sorted.length)];
+  private static double quantile(float[] sorted, double fraction) {
+    return sorted[(int) (fraction * sorted.length)];
   }
 }

@@ -31,10 +31,10 @@ final class ColumnRelevance {
     this.items = sample.items();
     this.outputs = Math.min(MAX_OUTPUTS, target.outputs());
     this.residuals = new double[items * outputs];
-    float[] answers = new float[items * target.outputs()];
-    target.encode(sample, answers);
-    for (int i = 0; i < answers.length; i++) {
-      residuals[i / target.outputs() * outputs + i % target.outputs() % outputs] += answers[i];
+    float[] targets = new float[items * target.outputs()];
+    target.encode(sample, targets);
+    for (int i = 0; i < targets.length; i++) {
+      residuals[i / target.outputs() * outputs + i % target.outputs() % outputs] += targets[i];
     }
     subtractMeans(new byte[items], 1);
   }
@@ -46,10 +46,12 @@ final class ColumnRelevance {
    */
   static double[] weights(Batch sample, Target target, List<byte[]> bins) {
     double[] gains = new ColumnRelevance(sample, target).gains(bins);
-    double most = Arrays.stream(gains).max().orElseThrow();
+    double maxGain = Arrays.stream(gains).max().orElseThrow();
     double[] weights =
         Arrays.stream(gains)
-            .map(gain -> most > 0 ? Math.max(MIN_WEIGHT, Math.sqrt(Math.sqrt(gain / most))) : 1)
+            .map(
+                gain ->
+                    maxGain > 0 ? Math.max(MIN_WEIGHT, Math.sqrt(Math.sqrt(gain / maxGain))) : 1)
             .toArray();
     double size = Math.sqrt(Arrays.stream(weights).map(w -> w * w).average().orElseThrow());
     return Arrays.stream(weights).map(weight -> weight / size).toArray();
@@ -108,16 +110,17 @@ final class ColumnRelevance {
     for (double residual : residuals) {
       squares += residual * residual;
     }
-    long freedom = Arrays.stream(counts).filter(count -> count > 0).count() - 1;
-    double chance = freedom + 2 * Math.sqrt(2.0 * freedom / Math.max(1, outputs - 1));
-    return freedom == 0 ? 0 : Math.max(0, explained - chance * squares / items);
+    long degreesOfFreedom = Arrays.stream(counts).filter(count -> count > 0).count() - 1;
+    double noiseThreshold =
+        degreesOfFreedom + 2 * Math.sqrt(2.0 * degreesOfFreedom / Math.max(1, outputs - 1));
+    return degreesOfFreedom == 0 ? 0 : Math.max(0, explained - noiseThreshold * squares / items);
   }
 
-  private void subtractMeans(byte[] bins, double share) {
+  private void subtractMeans(byte[] bins, double shrinkage) {
     double[] means = means(bins, new int[BINS]);
     for (int item = 0; item < items; item++) {
       for (int output = 0; output < outputs; output++) {
-        residuals[item * outputs + output] -= share * means[bins[item] * outputs + output];
+        residuals[item * outputs + output] -= shrinkage * means[bins[item] * outputs + output];
       }
     }
   }

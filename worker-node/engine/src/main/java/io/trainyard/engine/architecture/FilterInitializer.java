@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
  * show little but the level of a smooth recording. So most of these have the mean 0, and each is
  * scaled until its outputs for the training items have the mean 0 and the deviation 1.
  */
-record FilterInitializer(ItemShape item, int kernel, Random random) {
+record FilterInitializer(ItemShape item, int kernelSize, Random random) {
   private static final int PATCHES = 1000;
 
   /** One filter in so many keeps its mean, and so sees the level. */
-  private static final int WITH_LEVEL = 4;
+  private static final int LEVEL_FILTER_INTERVAL = 4;
 
   private static final double MIN_DEVIATION = 1e-3;
 
@@ -26,13 +26,13 @@ record FilterInitializer(ItemShape item, int kernel, Random random) {
         IntStream.generate(
                 () ->
                     random.nextInt(sample.items()) * item.size()
-                        + random.nextInt(item.length(1) - kernel + 1))
+                        + random.nextInt(item.length(1) - kernelSize + 1))
             .limit(PATCHES)
             .toArray();
-    int size = item.length(0) * kernel;
+    int size = item.length(0) * kernelSize;
     float[] parameters = new float[filters * (1 + size)];
     for (int filter = 0; filter < filters; filter++) {
-      double[] weights = draw(filter % WITH_LEVEL == 0);
+      double[] weights = draw(filter % LEVEL_FILTER_INTERVAL == 0);
       double[] outputs =
           IntStream.of(starts)
               .mapToDouble(start -> output(weights, sample.features(), start))
@@ -43,7 +43,7 @@ record FilterInitializer(ItemShape item, int kernel, Random random) {
       double scale = 1 / (Math.sqrt(variance) + MIN_DEVIATION);
       parameters[filter] = (float) (-mean * scale);
       for (int i = 0; i < size; i++) {
-        parameters[filters * (1 + i % kernel * item.length(0) + i / kernel) + filter] =
+        parameters[filters * (1 + i % kernelSize * item.length(0) + i / kernelSize) + filter] =
             (float) (weights[i] * scale);
       }
     }
@@ -51,10 +51,10 @@ record FilterInitializer(ItemShape item, int kernel, Random random) {
   }
 
   private double[] draw(boolean withLevel) {
-    double spread = 1 / Math.sqrt((double) item.length(0) * kernel);
-    DoubleBuffer weights = DoubleBuffer.allocate(item.length(0) * kernel);
+    double spread = 1 / Math.sqrt((double) item.length(0) * kernelSize);
+    DoubleBuffer weights = DoubleBuffer.allocate(item.length(0) * kernelSize);
     while (weights.hasRemaining()) {
-      double[] ofChannel = DoubleStream.generate(random::nextGaussian).limit(kernel).toArray();
+      double[] ofChannel = DoubleStream.generate(random::nextGaussian).limit(kernelSize).toArray();
       double level = withLevel ? 0 : mean(ofChannel);
       DoubleStream.of(ofChannel).forEach(weight -> weights.put((weight - level) * spread));
     }
@@ -64,12 +64,12 @@ record FilterInitializer(ItemShape item, int kernel, Random random) {
   private double output(double[] weights, float[] items, int start) {
     double sum = 0;
     for (int i = 0; i < weights.length; i++) {
-      sum += weights[i] * items[start + i / kernel * item.length(1) + i % kernel];
+      sum += weights[i] * items[start + i / kernelSize * item.length(1) + i % kernelSize];
     }
     return sum;
   }
 
-  private static double mean(double[] numbers) {
-    return DoubleStream.of(numbers).reduce(0, Double::sum) / numbers.length;
+  private static double mean(double[] values) {
+    return DoubleStream.of(values).reduce(0, Double::sum) / values.length;
   }
 }

@@ -17,7 +17,7 @@ public final class HiddenLayers {
   private final double dropout;
   private final List<Regularization> regularization;
   private final DoubleFunction<IUpdater> updaters;
-  private boolean afterUnits;
+  private boolean hasEarlierUnits;
 
   /**
    * @param updaters gives the optimizer for a multiple of the learning rate
@@ -43,12 +43,15 @@ public final class HiddenLayers {
   }
 
   /** Lets the weights and the biases of a layer learn at multiples of the learning rate. */
-  <B extends BaseLayer.Builder<B>> B atRates(B layer, double ofWeights, double ofBiases) {
-    return layer.updater(updaters.apply(ofWeights)).biasUpdater(updaters.apply(ofBiases));
+  <B extends BaseLayer.Builder<B>> B withRateFactors(
+      B layer, double weightRateFactor, double biasRateFactor) {
+    return layer
+        .updater(updaters.apply(weightRateFactor))
+        .biasUpdater(updaters.apply(biasRateFactor));
   }
 
   /** Adds the weight decay. DL4J would add AdamW's twice if the whole network had it. */
-  <B extends BaseLayer.Builder<B>> B decaying(B layer) {
+  <B extends BaseLayer.Builder<B>> B withWeightDecay(B layer) {
     layer.regularization(regularization);
     return layer;
   }
@@ -57,18 +60,18 @@ public final class HiddenLayers {
    * Adds the weight decay, and switches off units of the layer with units before this one. DL4J
    * drops inputs of a layer, and takes the share that it keeps.
    */
-  <B extends BaseLayer.Builder<B>> B withUnits(B layer) {
-    boolean drops = afterUnits && dropout > 0;
-    afterUnits = true;
-    return drops ? decaying(layer).dropOut(1 - dropout) : decaying(layer);
+  <B extends BaseLayer.Builder<B>> B withDecayAndDropout(B layer) {
+    boolean drops = hasEarlierUnits && dropout > 0;
+    hasEarlierUnits = true;
+    return drops ? withWeightDecay(layer).dropOut(1 - dropout) : withWeightDecay(layer);
   }
 
-  void addDense(List<Integer> units, WeightInit firstWeights) {
+  void addDense(List<Integer> units, WeightInit firstLayerInit) {
     for (int i = 0; i < units.size(); i++) {
       add(
-          withUnits(new DenseLayer.Builder())
+          withDecayAndDropout(new DenseLayer.Builder())
               .nOut(units.get(i))
-              .weightInit(i == 0 ? firstWeights : WeightInit.RELU)
+              .weightInit(i == 0 ? firstLayerInit : WeightInit.RELU)
               .build());
     }
   }

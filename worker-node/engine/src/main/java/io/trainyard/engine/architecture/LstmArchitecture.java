@@ -15,24 +15,24 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
-    return parameters(inputFormat().shape(item).get(0), units, outputs);
+  public long parameterCount(ItemShape item, int outputSize) {
+    return parameterCount(inputFormat().shape(item).get(0), units, outputSize);
   }
 
   /** The parameters of recurrent layers and an output layer, for steps of so many numbers. */
-  static long parameters(long numbers, List<Integer> units, int outputs) {
+  static long parameterCount(long inputSize, List<Integer> units, int outputSize) {
     long sum = 0;
-    long inputs = numbers;
-    for (int size : units) {
-      sum += 4 * (inputs + size + 1) * size;
-      inputs = size;
+    long inputs = inputSize;
+    for (int hiddenSize : units) {
+      sum += 4 * (inputs + hiddenSize + 1) * hiddenSize;
+      inputs = hiddenSize;
     }
-    return sum + (inputs + 1) * outputs;
+    return sum + (inputs + 1) * outputSize;
   }
 
   @Override
-  public long multiplyAdds(ItemShape item, int outputs) {
-    return parameterCount(item, outputs) * inputFormat().shape(item).get(1);
+  public long multiplyAdds(ItemShape item, int outputSize) {
+    return parameterCount(item, outputSize) * inputFormat().shape(item).get(1);
   }
 
   /** Each layer gives the next one its units of all steps; the last one only those at the end. */
@@ -46,7 +46,7 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
 
   static LSTM layer(HiddenLayers layers, int units) {
     return layers
-        .withUnits(new LSTM.Builder())
+        .withDecayAndDropout(new LSTM.Builder())
         .nOut(units)
         .weightInit(WeightInit.XAVIER)
         .activation(Activation.TANH)

@@ -9,19 +9,19 @@ import org.deeplearning4j.nn.weights.WeightInit;
 record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
-    return parameters(item.size(), units, outputs);
+  public long parameterCount(ItemShape item, int outputSize) {
+    return parameterCount(item.size(), units, outputSize);
   }
 
   /** The parameters of dense layers and an output layer after this number of inputs. */
-  static long parameters(long inputs, List<Integer> units, int outputs) {
+  static long parameterCount(long inputSize, List<Integer> units, int outputSize) {
     long sum = 0;
-    long before = inputs;
+    long layerInputSize = inputSize;
     for (int size : units) {
-      sum += (before + 1) * size;
-      before = size;
+      sum += (layerInputSize + 1) * size;
+      layerInputSize = size;
     }
-    return sum + (before + 1) * outputs;
+    return sum + (layerInputSize + 1) * outputSize;
   }
 
   /**

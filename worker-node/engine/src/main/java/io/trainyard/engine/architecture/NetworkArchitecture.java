@@ -15,28 +15,31 @@ import org.nd4j.linalg.learning.config.Adam;
 
 /** The layers between input and output. Each model type has a record, with the layers' sizes. */
 public interface NetworkArchitecture {
-  static NetworkArchitecture of(ModelType model, Hyperparameters chosen) {
+  static NetworkArchitecture of(ModelType model, Hyperparameters hyperparameters) {
     return switch (model) {
       case MLP ->
-          TabularRecipe.isUsedBy(chosen)
-              ? new TabularArchitecture(chosen.get(UNITS, model))
-              : new MlpArchitecture(chosen.get(UNITS, model));
-      case CNN -> new CnnArchitecture(chosen.get(FILTERS, model), chosen.get(UNITS, model));
-      case LSTM -> new LstmArchitecture(chosen.get(UNITS, model));
+          TabularRecipe.isUsedBy(hyperparameters)
+              ? new TabularArchitecture(hyperparameters.get(UNITS, model))
+              : new MlpArchitecture(hyperparameters.get(UNITS, model));
+      case CNN ->
+          new CnnArchitecture(
+              hyperparameters.get(FILTERS, model), hyperparameters.get(UNITS, model));
+      case LSTM -> new LstmArchitecture(hyperparameters.get(UNITS, model));
     };
   }
 
   /**
    * The same for recordings, of which an MLP receives the embedding; empty if it cannot learn them.
    */
-  static Optional<NetworkArchitecture> forRecordings(ModelType model, Hyperparameters chosen) {
+  static Optional<NetworkArchitecture> forRecordings(
+      ModelType model, Hyperparameters hyperparameters) {
     return switch (model) {
       case MLP ->
           Optional.of(
-              TabularRecipe.isUsedBy(chosen)
-                  ? of(model, chosen)
-                  : new RecordingHeadArchitecture(chosen.get(UNITS, model)));
-      case LSTM -> Optional.of(new RecordingLstmArchitecture(chosen.get(UNITS, model)));
+              TabularRecipe.isUsedBy(hyperparameters)
+                  ? of(model, hyperparameters)
+                  : new RecordingHeadArchitecture(hyperparameters.get(UNITS, model)));
+      case LSTM -> Optional.of(new RecordingLstmArchitecture(hyperparameters.get(UNITS, model)));
       case CNN -> Optional.empty();
     };
   }
@@ -49,18 +52,18 @@ public interface NetworkArchitecture {
   }
 
   /** The number of trainable parameters, with those of the output layer. */
-  long parameterCount(ItemShape item, int outputs);
+  long parameterCount(ItemShape item, int outputSize);
 
   /** How often the forward pass of one item multiplies by a parameter, roughly. */
-  default long multiplyAdds(ItemShape item, int outputs) {
-    return parameterCount(item, outputs);
+  default long multiplyAdds(ItemShape item, int outputSize) {
+    return parameterCount(item, outputSize);
   }
 
   void addTo(HiddenLayers layers, ItemShape item);
 
   /** Completes the target's layer, which follows the others. */
-  default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
-    return layers.withUnits(ofTarget);
+  default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder targetLayer) {
+    return layers.withDecayAndDropout(targetLayer);
   }
 
   /** Whether it starts with layers that are fitted to the training items before the first step. */

@@ -21,7 +21,7 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   private static final double MIN_DEVIATION = 1e-4;
 
   /** Few items change few directions of the first weights; in all others, they stay as noise. */
-  private static final double FIRST_WEIGHTS = 0.15;
+  private static final double FIRST_LAYER_INIT_SCALE = 0.15;
 
   @Override
   public InputFormat inputFormat() {
@@ -29,19 +29,21 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
-    return 2L * item.size() + MlpArchitecture.parameters(item.size(), units, outputs);
+  public long parameterCount(ItemShape item, int outputSize) {
+    return 2L * item.size() + MlpArchitecture.parameterCount(item.size(), units, outputSize);
   }
 
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     layers.add(
-        layers.atRates(TabularArchitecture.scales(item.size(), Activation.TANH), 0, 0).build());
+        layers
+            .withRateFactors(TabularArchitecture.scales(item.size(), Activation.TANH), 0, 0)
+            .build());
     layers.add(
         layers
-            .withUnits(new DenseLayer.Builder())
+            .withDecayAndDropout(new DenseLayer.Builder())
             .nOut(units.get(0))
-            .weightInit(new NormalDistribution(0, FIRST_WEIGHTS / Math.sqrt(item.size())))
+            .weightInit(new NormalDistribution(0, FIRST_LAYER_INIT_SCALE / Math.sqrt(item.size())))
             .build());
     layers.addDense(units.subList(1, units.size()), WeightInit.RELU);
   }

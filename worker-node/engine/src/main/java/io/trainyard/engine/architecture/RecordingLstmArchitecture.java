@@ -17,24 +17,24 @@ import org.deeplearning4j.nn.conf.layers.PoolingType;
 record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   private static final int FIRST_FILTERS = 32;
   private static final int SECOND_FILTERS = 64;
-  private static final int SHORTEST_KERNEL = 9;
+  private static final int MIN_KERNEL_SIZE = 9;
 
   /** The recurrent layers see about so many steps, unless the recordings are shorter. */
-  private static final double STEPS = 32;
+  private static final double TARGET_STEPS = 32;
 
   /** A convolution without padding, for an input of this size. */
-  private record Convolution(int channels, int steps, int filters, int stride) {
+  private record Convolution(int inChannels, int steps, int filters, int stride) {
     /** Neighbouring outputs share half of their input. */
-    int kernel() {
-      return Math.min(steps / 3, Math.max(SHORTEST_KERNEL, 2 * stride + 1));
+    int kernelSize() {
+      return Math.min(steps / 3, Math.max(MIN_KERNEL_SIZE, 2 * stride + 1));
     }
 
     int outputSteps() {
-      return (steps - kernel()) / stride + 1;
+      return (steps - kernelSize()) / stride + 1;
     }
 
     long parameters() {
-      return ((long) channels * kernel() + 1) * filters;
+      return ((long) inChannels * kernelSize() + 1) * filters;
     }
   }
 
@@ -44,18 +44,19 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
+  public long parameterCount(ItemShape item, int outputSize) {
     return convolutions(item).stream().mapToLong(Convolution::parameters).sum()
-        + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs);
+        + LstmArchitecture.parameterCount(SECOND_FILTERS, units, outputSize);
   }
 
   @Override
-  public long multiplyAdds(ItemShape item, int outputs) {
+  public long multiplyAdds(ItemShape item, int outputSize) {
     List<Convolution> both = convolutions(item);
     return both.stream()
             .mapToLong(convolution -> convolution.parameters() * convolution.outputSteps())
             .sum()
-        + LstmArchitecture.parameters(SECOND_FILTERS, units, outputs) * both.get(1).outputSteps();
+        + LstmArchitecture.parameterCount(SECOND_FILTERS, units, outputSize)
+            * both.get(1).outputSteps();
   }
 
   @Override
@@ -63,7 +64,8 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
     for (Convolution convolution : convolutions(item)) {
       layers.add(
           layers
-              .decaying(new Convolution1DLayer.Builder(convolution.kernel(), convolution.stride()))
+              .withWeightDecay(
+                  new Convolution1DLayer.Builder(convolution.kernelSize(), convolution.stride()))
               .convolutionMode(ConvolutionMode.Truncate)
               .nOut(convolution.filters())
               .build());
@@ -84,22 +86,22 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
 
   @Override
   public float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
-    return new FilterInitializer(item, convolutions(item).get(0).kernel(), new Random(seed))
+    return new FilterInitializer(item, convolutions(item).get(0).kernelSize(), new Random(seed))
         .parameters(sample, FIRST_FILTERS);
   }
 
   private static List<Convolution> convolutions(ItemShape item) {
-    double shortening = item.length(1) / STEPS;
+    double downsampling = item.length(1) / TARGET_STEPS;
     Convolution first =
         new Convolution(
-            item.length(0), item.length(1), FIRST_FILTERS, stride(Math.sqrt(shortening)));
+            item.length(0), item.length(1), FIRST_FILTERS, stride(Math.sqrt(downsampling)));
     return List.of(
         first,
         new Convolution(
             FIRST_FILTERS,
             first.outputSteps(),
             SECOND_FILTERS,
-            stride(shortening / first.stride())));
+            stride(downsampling / first.stride())));
   }
 
   private static int stride(double wanted) {

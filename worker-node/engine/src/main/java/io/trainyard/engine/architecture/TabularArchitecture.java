@@ -23,45 +23,45 @@ import org.nd4j.linalg.activations.Activation;
  * number of inputs. Stored models depend on the sizes and activations of these layers.
  */
 public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
-  private static final int MAX_FEATURES_OF_COLUMN = 8;
+  private static final int MAX_FEATURES_PER_COLUMN = 8;
 
   /** Wider tables get fewer features for each column, and at least one. */
   private static final int MAX_FEATURES = 512;
 
   /** A dense layer with so many inputs learns at the run's rate. */
-  private static final double USUAL_INPUTS = 256;
+  private static final double REFERENCE_FAN_IN = 256;
 
   /**
    * Faster scales drop all columns but the few that happen to separate the rows of a small table.
    */
-  private static final double SCALE_RATE = 8;
+  private static final double SCALE_RATE_FACTOR = 8;
 
-  private static final double BIAS_RATE = 1.6;
+  private static final double BIAS_RATE_FACTOR = 1.6;
 
   @Override
-  public long parameterCount(ItemShape item, int outputs) {
-    long features = (long) item.size() * featuresOfColumn(item);
-    return 6 * features + MlpArchitecture.parameters(features, units, outputs);
+  public long parameterCount(ItemShape item, int outputSize) {
+    long features = (long) item.size() * featuresPerColumn(item);
+    return 6 * features + MlpArchitecture.parameterCount(features, units, outputSize);
   }
 
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     addFeatures(layers, item);
     // A column's features count as one input, whose size is that before the clipping.
-    double inputs = item.size() / (ColumnFeatures.CLIP * ColumnFeatures.CLIP);
+    double fanIn = item.size() / (ColumnFeatures.CLIP * ColumnFeatures.CLIP);
     for (int size : units) {
       layers.add(
-          dense(layers, new DenseLayer.Builder(), inputs)
+          dense(layers, new DenseLayer.Builder(), fanIn)
               .nOut(size)
-              .weightInit(new NormalDistribution(0, 1 / Math.sqrt(inputs)))
+              .weightInit(new NormalDistribution(0, 1 / Math.sqrt(fanIn)))
               .activation(Activation.SELU)
               .build());
-      inputs = size;
+      fanIn = size;
     }
   }
 
   private static void addFeatures(HiddenLayers layers, ItemShape item) {
-    int copies = featuresOfColumn(item);
+    int copies = featuresPerColumn(item);
     if (copies > 1) {
       // DL4J can repeat only pixels, so each column is a channel with one pixel.
       layers.add(
@@ -69,18 +69,21 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
           new Upsampling2D.Builder().size(new int[] {1, copies}).build());
     }
     int features = item.size() * copies;
-    layers.add(layers.atRates(scales(features, Activation.TANH), 0, 0).build());
-    layers.add(layers.atRates(scales(features, Activation.IDENTITY), 0, 0).build());
+    layers.add(layers.withRateFactors(scales(features, Activation.TANH), 0, 0).build());
+    layers.add(layers.withRateFactors(scales(features, Activation.IDENTITY), 0, 0).build());
     layers.add(
         layers
-            .atRates(layers.decaying(scales(features, Activation.IDENTITY)), SCALE_RATE, BIAS_RATE)
+            .withRateFactors(
+                layers.withWeightDecay(scales(features, Activation.IDENTITY)),
+                SCALE_RATE_FACTOR,
+                BIAS_RATE_FACTOR)
             .build());
   }
 
   @Override
   public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
-    if (featuresOfColumn(item) > 1) {
-      layers.addRepeat(featuresOfColumn(item));
+    if (featuresPerColumn(item) > 1) {
+      layers.addRepeat(featuresPerColumn(item));
     }
     layers.addScale(false);
     layers.addActivation(SmoothActivation.TANH);
@@ -93,8 +96,8 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   }
 
   @Override
-  public OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
-    return dense(layers, ofTarget, units.get(units.size() - 1)).weightInit(WeightInit.ZERO);
+  public OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder targetLayer) {
+    return dense(layers, targetLayer, units.get(units.size() - 1)).weightInit(WeightInit.ZERO);
   }
 
   @Override
@@ -109,11 +112,11 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
 
   @Override
   public float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
-    return ColumnFeatures.parameters(sample, target, item.size(), featuresOfColumn(item));
+    return ColumnFeatures.parameters(sample, target, item.size(), featuresPerColumn(item));
   }
 
-  private static int featuresOfColumn(ItemShape item) {
-    return Math.max(1, Math.min(MAX_FEATURES_OF_COLUMN, MAX_FEATURES / item.size()));
+  private static int featuresPerColumn(ItemShape item) {
+    return Math.max(1, Math.min(MAX_FEATURES_PER_COLUMN, MAX_FEATURES / item.size()));
   }
 
   static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {
@@ -125,7 +128,8 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   }
 
   private static <B extends BaseLayer.Builder<B>> B dense(
-      HiddenLayers layers, B layer, double inputs) {
-    return layers.atRates(layers.withUnits(layer), Math.sqrt(USUAL_INPUTS / inputs), BIAS_RATE);
+      HiddenLayers layers, B layer, double fanIn) {
+    return layers.withRateFactors(
+        layers.withDecayAndDropout(layer), Math.sqrt(REFERENCE_FAN_IN / fanIn), BIAS_RATE_FACTOR);
   }
 }

@@ -29,18 +29,18 @@ public final class Nd4jArrayCodec {
     out.writeUTF(MODE);
     out.writeLong(SHAPE_LENGTH);
     out.writeUTF("LONG");
-    for (long number : shapeInformation(values.length())) {
-      out.writeLong(number);
+    for (long entry : shapeInformation(values.length())) {
+      out.writeLong(entry);
     }
     out.writeUTF(MODE);
     out.writeLong(values.length());
     out.writeUTF("FLOAT");
-    float[] numbers = new float[BLOCK];
+    float[] floats = new float[BLOCK];
     ByteBuffer block = ByteBuffer.allocate(BLOCK * Float.BYTES);
     for (int first = 0; first < values.length(); first += BLOCK) {
       int length = Math.min(BLOCK, values.length() - first);
-      values.get(first, numbers, length);
-      block.clear().asFloatBuffer().put(numbers, 0, length);
+      values.get(first, floats, length);
+      block.clear().asFloatBuffer().put(floats, 0, length);
       out.write(block.array(), 0, length * Float.BYTES);
     }
     out.flush();
@@ -90,14 +90,14 @@ public final class Nd4jArrayCodec {
   private static void read(String entry, InputStream from, int expected, BlockReceiver receiver)
       throws IOException {
     DataInputStream in = begin(entry, from, expected);
-    float[] numbers = new float[BLOCK];
+    float[] floats = new float[BLOCK];
     ByteBuffer block = ByteBuffer.allocate(BLOCK * Float.BYTES);
     for (int first = 0; first < expected; first += BLOCK) {
       int length = Math.min(BLOCK, expected - first);
       in.readFully(block.array(), 0, length * Float.BYTES);
-      block.clear().asFloatBuffer().get(numbers, 0, length);
-      checkFinite(entry, numbers, length);
-      receiver.accept(first, numbers, length);
+      block.clear().asFloatBuffer().get(floats, 0, length);
+      checkFinite(entry, floats, length);
+      receiver.accept(first, floats, length);
     }
     end(entry, in);
   }

@@ -27,9 +27,9 @@ import java.util.HexFormat;
 public final class CheckpointFile {
   static final String HEADER = "checkpoint.json";
   static final String PARAMETERS = "coefficients.bin";
-  static final String UPDATER = "updaterState.bin";
+  static final String OPTIMIZER_STATE = "updaterState.bin";
   static final String BEST = "bestCoefficients.bin";
-  static final String ANSWERS = "heldOutAnswers.bin";
+  static final String PREDICTIONS = "heldOutAnswers.bin";
   static final String HASH = "sha256.txt";
 
   private CheckpointFile() {}
@@ -43,19 +43,19 @@ public final class CheckpointFile {
   public static void write(TrainingCheckpoint checkpoint, OutputStream to) throws IOException {
     NetworkState network = checkpoint.state().network();
     checkFinite(network);
-    byte[] head = Json.bytes(CheckpointHeader.of(checkpoint));
+    byte[] header = Json.bytes(CheckpointHeader.of(checkpoint));
     MessageDigest digest = sha256();
     StoredZipWriter zip = new StoredZipWriter(to);
-    add(zip, HEADER, digest, out -> out.write(head));
+    add(zip, HEADER, digest, out -> out.write(header));
     add(zip, PARAMETERS, digest, out -> Nd4jArrayCodec.write(network.parameters(), out));
-    add(zip, UPDATER, digest, out -> Nd4jArrayCodec.write(network.optimizerState(), out));
+    add(zip, OPTIMIZER_STATE, digest, out -> Nd4jArrayCodec.write(network.optimizerState(), out));
     FloatArray best = checkpoint.state().bestParameters();
     if (best != null) {
       add(zip, BEST, digest, out -> Nd4jArrayCodec.write(best, out));
     }
     TrainingSnapshot.Folds folds = checkpoint.state().folds();
     if (folds != null) {
-      add(zip, ANSWERS, digest, out -> Nd4jArrayCodec.write(folds.predictions(), out));
+      add(zip, PREDICTIONS, digest, out -> Nd4jArrayCodec.write(folds.predictions(), out));
     }
     zip.add(HASH, HexFormat.of().formatHex(digest.digest()));
     zip.finish();
@@ -69,7 +69,7 @@ public final class CheckpointFile {
    * @throws InvalidCheckpointException if it is not a valid, complete checkpoint
    */
   public static TrainingCheckpoint read(InputStream from, long size) throws IOException {
-    return CheckpointReader.read(from, size, CheckpointReader::whole);
+    return CheckpointReader.read(from, size, CheckpointReader::readAll);
   }
 
   /**
@@ -78,7 +78,7 @@ public final class CheckpointFile {
    * @return the provenance that the file states
    */
   public static ModelProvenance check(InputStream from, long size) throws IOException {
-    return CheckpointReader.read(from, size, CheckpointReader::checked);
+    return CheckpointReader.read(from, size, CheckpointReader::validate);
   }
 
   /**
@@ -107,7 +107,7 @@ public final class CheckpointFile {
   private static void checkFinite(NetworkState network) {
     try {
       Nd4jArrayCodec.checkFinite(PARAMETERS, network.parameters());
-      Nd4jArrayCodec.checkFinite(UPDATER, network.optimizerState());
+      Nd4jArrayCodec.checkFinite(OPTIMIZER_STATE, network.optimizerState());
     } catch (InvalidArchiveException e) {
       throw new InvalidCheckpointException(e.fault(), e);
     }

@@ -40,7 +40,7 @@ record CheckpointHeader(
   }
 
   /** How many numbers the held-out answers of all folds have. */
-  long answers() {
+  long predictionFloats() {
     return folds == null ? 0 : folds.stream().mapToLong(FoldProgress::answers).sum();
   }
 

@@ -42,47 +42,47 @@ final class CheckpointReader {
     this.size = size;
   }
 
-  TrainingCheckpoint whole() throws IOException {
-    CheckpointHeader head = head();
-    int parameters = parameters(head);
+  TrainingCheckpoint readAll() throws IOException {
+    CheckpointHeader header = header();
+    int parameters = parameterCount(header);
     FloatArray coefficients = array(CheckpointFile.PARAMETERS, parameters);
-    FloatArray updater = array(CheckpointFile.UPDATER, moments(head));
-    FloatArray best = head.hasBest() ? array(CheckpointFile.BEST, parameters) : null;
+    FloatArray optimizerState = array(CheckpointFile.OPTIMIZER_STATE, optimizerStateSize(header));
+    FloatArray best = header.hasBest() ? array(CheckpointFile.BEST, parameters) : null;
     TrainingSnapshot.Folds folds =
-        head.folds() == null
+        header.folds() == null
             ? null
             : new TrainingSnapshot.Folds(
-                head.folds(), array(CheckpointFile.ANSWERS, answers(head)));
+                header.folds(), array(CheckpointFile.PREDICTIONS, predictionFloats(header)));
     checkHash();
-    return checkpoint(head, coefficients, updater, best, folds);
+    return checkpoint(header, coefficients, optimizerState, best, folds);
   }
 
-  ModelProvenance checked() throws IOException {
-    CheckpointHeader head = head();
-    int parameters = parameters(head);
+  ModelProvenance validate() throws IOException {
+    CheckpointHeader header = header();
+    int parameters = parameterCount(header);
     check(CheckpointFile.PARAMETERS, parameters);
-    check(CheckpointFile.UPDATER, moments(head));
-    if (head.hasBest()) {
+    check(CheckpointFile.OPTIMIZER_STATE, optimizerStateSize(header));
+    if (header.hasBest()) {
       check(CheckpointFile.BEST, parameters);
     }
-    if (head.folds() != null) {
-      check(CheckpointFile.ANSWERS, answers(head));
+    if (header.folds() != null) {
+      check(CheckpointFile.PREDICTIONS, predictionFloats(header));
     }
     checkHash();
-    return head.provenance();
+    return header.provenance();
   }
 
   TrainedModel readForPrediction() throws IOException {
-    CheckpointHeader head = head();
-    int parameters = parameters(head);
-    if (head.provenance().networkCount() > 1 || head.provenance().adapterParameterCount() > 0) {
-      return partsForPrediction(head.provenance(), parameters);
+    CheckpointHeader header = header();
+    int parameters = parameterCount(header);
+    if (header.provenance().networkCount() > 1 || header.provenance().adapterParameterCount() > 0) {
+      return partsForPrediction(header.provenance(), parameters);
     }
     return TrainedModel.forPrediction(
-        head.provenance(),
+        header.provenance(),
         into ->
             Nd4jArrayCodec.readInto(
-                into, CheckpointFile.PARAMETERS, begin(CheckpointFile.PARAMETERS, parameters)));
+                into, CheckpointFile.PARAMETERS, openArray(CheckpointFile.PARAMETERS, parameters)));
   }
 
   private TrainedModel partsForPrediction(ModelProvenance provenance, int parameters)
@@ -117,19 +117,19 @@ final class CheckpointReader {
     }
   }
 
-  private CheckpointHeader head() throws IOException {
+  private CheckpointHeader header() throws IOException {
     open(CheckpointFile.HEADER, MAX_HEADER_BYTES);
     byte[] json = hashed().readNBytes(MAX_HEADER_BYTES);
     try {
-      CheckpointHeader head = Json.readStrict(json, CheckpointHeader.class);
-      if (head == null) {
+      CheckpointHeader header = Json.readStrict(json, CheckpointHeader.class);
+      if (header == null) {
         throw new InvalidCheckpointException("has an empty " + CheckpointFile.HEADER);
       }
-      if (!head.isKnownFormat()) {
-        throw new InvalidCheckpointException("has the unknown format " + head.format());
+      if (!header.isKnownFormat()) {
+        throw new InvalidCheckpointException("has the unknown format " + header.format());
       }
-      checkKnown(head.provenance().hyperparameters());
-      return head;
+      checkKnown(header.provenance().hyperparameters());
+      return header;
     } catch (JacksonException e) {
       throw new InvalidCheckpointException("has a malformed " + CheckpointFile.HEADER, e);
     }
@@ -143,39 +143,40 @@ final class CheckpointReader {
     }
   }
 
-  private static int moments(CheckpointHeader head) {
-    return length((long) head.provenance().networkCount() * head.provenance().optimizerStateSize());
+  private static int optimizerStateSize(CheckpointHeader header) {
+    return length(
+        (long) header.provenance().networkCount() * header.provenance().optimizerStateSize());
   }
 
-  private static int answers(CheckpointHeader head) {
-    return length(head.answers());
+  private static int predictionFloats(CheckpointHeader header) {
+    return length(header.predictionFloats());
   }
 
-  private static int length(long numbers) {
-    if (numbers > Integer.MAX_VALUE) {
-      throw new InvalidCheckpointException("describes an array of " + numbers + " numbers");
+  private static int length(long floats) {
+    if (floats > Integer.MAX_VALUE) {
+      throw new InvalidCheckpointException("describes an array of " + floats + " numbers");
     }
-    return (int) numbers;
+    return (int) floats;
   }
 
   /** Of all networks together. */
-  private static int parameters(CheckpointHeader head) {
+  private static int parameterCount(CheckpointHeader header) {
     try {
-      return Math.toIntExact(head.provenance().totalParameterCount());
+      return Math.toIntExact(header.provenance().totalParameterCount());
     } catch (TrainyardException | IllegalArgumentException | ArithmeticException e) {
       throw new InvalidCheckpointException("describes an impossible network: " + e.getMessage(), e);
     }
   }
 
   private FloatArray array(String name, int length) throws IOException {
-    return Nd4jArrayCodec.read(name, begin(name, length), length);
+    return Nd4jArrayCodec.read(name, openArray(name, length), length);
   }
 
   private void check(String name, int length) throws IOException {
-    Nd4jArrayCodec.check(name, begin(name, length), length);
+    Nd4jArrayCodec.check(name, openArray(name, length), length);
   }
 
-  private InputStream begin(String name, int length) throws IOException {
+  private InputStream openArray(String name, int length) throws IOException {
     long bytes = Nd4jArrayCodec.encodedLength(length);
     long stated = open(name, Long.MAX_VALUE);
     if (stated != bytes || stated > size) {
@@ -197,12 +198,12 @@ final class CheckpointReader {
   }
 
   /** Moves to the next entry, which must have this name, and returns its size. */
-  private long open(String name, long most) throws IOException {
+  private long open(String name, long maxBytes) throws IOException {
     ZipEntry entry = zip.getNextEntry();
     if (entry == null || !entry.getName().equals(name)) {
       throw new InvalidCheckpointException("lacks the entry " + name + " at its position");
     }
-    if (entry.getMethod() != ZipEntry.STORED || entry.getSize() < 0 || entry.getSize() > most) {
+    if (entry.getMethod() != ZipEntry.STORED || entry.getSize() < 0 || entry.getSize() > maxBytes) {
       throw new InvalidCheckpointException("has " + name + ", which is compressed or too large");
     }
     return entry.getSize();
@@ -213,23 +214,23 @@ final class CheckpointReader {
   }
 
   private static TrainingCheckpoint checkpoint(
-      CheckpointHeader head,
+      CheckpointHeader header,
       FloatArray parameters,
-      FloatArray updater,
+      FloatArray optimizerState,
       @Nullable FloatArray best,
       TrainingSnapshot.@Nullable Folds folds) {
     try {
       NetworkState network =
           new NetworkState(
               parameters,
-              updater,
-              Math.toIntExact(head.progress().iteration()),
-              head.progress().epochsDone());
+              optimizerState,
+              Math.toIntExact(header.progress().iteration()),
+              header.progress().epochsDone());
       return new TrainingCheckpoint(
-          head.runId(),
-          head.attempt(),
-          head.provenance(),
-          new TrainingSnapshot(network, head.progress(), best, folds));
+          header.runId(),
+          header.attempt(),
+          header.provenance(),
+          new TrainingSnapshot(network, header.progress(), best, folds));
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new InvalidCheckpointException("contradicts itself: " + e.getMessage(), e);
     }

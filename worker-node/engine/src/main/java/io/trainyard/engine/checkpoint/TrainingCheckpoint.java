@@ -68,19 +68,19 @@ public record TrainingCheckpoint(
    */
   public void checkFits(String run, ModelProvenance submitted) {
     Hyperparameters wanted = submitted.hyperparameters();
-    Hyperparameters had = provenance.hyperparameters();
+    Hyperparameters stored = provenance.hyperparameters();
     if (!runId.equals(run)) {
       throw new InvalidCheckpointException("belongs to another run");
     }
     if (!provenance.datasetId().equals(submitted.datasetId())
         || !provenance.layout().equals(submitted.layout())
         || provenance.optimizerStateSize() != submitted.optimizerStateSize()
-        || wanted.batchSize() != had.batchSize()
-        || wanted.seed() != had.seed()) {
+        || wanted.batchSize() != stored.batchSize()
+        || wanted.seed() != stored.seed()) {
       throw new InvalidCheckpointException(
           "belongs to another dataset, network, optimizer, batch size or seed than the run");
     }
-    if (wanted.folds() != had.folds()) {
+    if (wanted.folds() != stored.folds()) {
       throw new InvalidCheckpointException("has another number of folds than the run");
     }
   }

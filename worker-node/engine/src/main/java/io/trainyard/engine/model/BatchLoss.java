@@ -9,23 +9,23 @@ final class BatchLoss {
   private final Target target;
   private final Batch batch;
   private final float @Nullable [] classWeights;
-  private final float[] answers;
+  private final float[] outputs;
   private final double[] losses;
 
   BatchLoss(Target target, Batch batch, float @Nullable [] classWeights) {
     this.target = target;
     this.batch = batch;
     this.classWeights = classWeights;
-    this.answers = new float[batch.items() * target.outputs()];
+    this.outputs = new float[batch.items() * target.outputs()];
     this.losses = new double[batch.items()];
   }
 
   /** Turns the sums of the last layer for an item into their gradient, in place. */
-  void backward(int item, float[] output) {
+  void backward(int item, float[] logits) {
     float weight = classWeights == null ? 1 : classWeights[batch.classOf(item)];
-    target.activate(output, 0);
-    System.arraycopy(output, 0, answers, item * target.outputs(), target.outputs());
-    losses[item] = target.lossAndError(batch, item, weight, output);
+    target.activate(logits, 0);
+    System.arraycopy(logits, 0, outputs, item * target.outputs(), target.outputs());
+    losses[item] = target.lossAndError(batch, item, weight, logits);
   }
 
   Computation.StepResult result() {
@@ -33,6 +33,6 @@ final class BatchLoss {
     for (double loss : losses) {
       sum += loss;
     }
-    return new Computation.StepResult(sum / batch.items(), target.score(batch, answers));
+    return new Computation.StepResult(sum / batch.items(), target.score(batch, outputs));
   }
 }

@@ -33,8 +33,8 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
       double learningRate,
       float @Nullable [] classWeights,
       long seed,
-      double parts,
-      double weight) {}
+      double shardCount,
+      double gradientScale) {}
 
   /**
    * How good the network was on a batch before it learned it.

@@ -25,8 +25,8 @@ final class Dl4jComputation implements Computation {
   private final ParameterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
-  private float @Nullable [] weightsOfLoss;
-  private double batchWeight = 1;
+  private float @Nullable [] appliedClassWeights;
+  private double gradientScale = 1;
 
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
     this.groups = new ParameterGroups(network, learningRate);
@@ -35,15 +35,15 @@ final class Dl4jComputation implements Computation {
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
     target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
-    network.setListeners(new GradientWeigher());
+    network.setListeners(new GradientScaler());
   }
 
   /** DL4J calls it between the backward pass and the optimizer. */
-  private final class GradientWeigher extends BaseTrainingListener {
+  private final class GradientScaler extends BaseTrainingListener {
     @Override
     public void onGradientCalculation(Model model) {
-      if (batchWeight != 1) {
-        network.getFlattenedGradients().muli(batchWeight);
+      if (gradientScale != 1) {
+        network.getFlattenedGradients().muli(gradientScale);
       }
     }
   }
@@ -66,13 +66,13 @@ final class Dl4jComputation implements Computation {
   public StepResult trainStep(Batch batch, StepSettings settings) {
     float[] classWeights = settings.classWeights();
     if (classWeights != null
-        && classWeights != weightsOfLoss
+        && classWeights != appliedClassWeights
         && target instanceof ClassificationTarget classes) {
       outputLayer().setLossFn(classes.weightedLoss(classWeights));
-      weightsOfLoss = classWeights;
+      appliedClassWeights = classWeights;
     }
     groups.setDl4jRate(settings.learningRate());
-    batchWeight = settings.weight();
+    gradientScale = settings.gradientScale();
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
     // DL4J's loss includes this penalty for large weights; no other loss that users see does.

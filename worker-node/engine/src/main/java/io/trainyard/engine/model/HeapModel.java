@@ -32,7 +32,7 @@ public final class HeapModel implements PredictingModel {
   private static final long MAX_PARAMETERS = 3_000_000;
 
   /** From so many on, the networks of the folds answer side by side. */
-  private static final int ITEMS_WORTH_THREADS = 16;
+  private static final int MIN_ITEMS_FOR_THREADS = 16;
 
   private final ModelProvenance provenance;
   private final NetworkLayout layout;
@@ -42,17 +42,17 @@ public final class HeapModel implements PredictingModel {
   private final @Nullable NoveltyDetector familiarity;
   private final @Nullable LoraAdapters adapters;
 
-  private final Queue<Single> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
 
   /** Their buffers grow with the batches, and can be made again. */
   private SoftReference<List<SimdNetwork>> networks = new SoftReference<>(null);
 
   /** An item that was asked about alone. The model's lock guards its answer. */
-  private static final class Single {
+  private static final class Request {
     private final float[] item;
-    private float @Nullable [] answer;
+    private float @Nullable [] output;
 
-    Single(float[] item) {
+    Request(float[] item) {
       this.item = item;
     }
   }
@@ -101,67 +101,68 @@ public final class HeapModel implements PredictingModel {
   @Override
   public float[][] predict(List<float[]> items) {
     if (items.size() != 1) {
-      return compute(items);
+      return predictBatch(items);
     }
-    Single own = new Single(items.get(0));
+    Request own = new Request(items.get(0));
     waiting.add(own);
-    return new float[][] {answerWithOthers(own)};
+    return new float[][] {predictWithWaiting(own)};
   }
 
   /** The weights take most of the time, so the items of all waiting threads cost as much as one. */
-  private synchronized float[] answerWithOthers(Single own) {
-    if (own.answer == null) {
-      List<Single> group = new ArrayList<>(List.of(own));
+  private synchronized float[] predictWithWaiting(Request own) {
+    if (own.output == null) {
+      List<Request> group = new ArrayList<>(List.of(own));
       Stream.generate(waiting::poll)
           .takeWhile(Objects::nonNull)
           .filter(other -> other != own)
           .forEach(group::add);
-      float[][] answers = compute(group.stream().map(single -> single.item).toList());
-      for (int i = 0; i < answers.length; i++) {
-        group.get(i).answer = answers[i];
+      float[][] outputs = predictBatch(group.stream().map(request -> request.item).toList());
+      for (int i = 0; i < outputs.length; i++) {
+        group.get(i).output = outputs[i];
       }
     }
-    return Objects.requireNonNull(own.answer);
+    return Objects.requireNonNull(own.output);
   }
 
-  private float[][] compute(List<float[]> items) {
-    return TrainedModel.predictInBatches(items, provenance, layout, this::meanAnswers);
+  private float[][] predictBatch(List<float[]> items) {
+    return TrainedModel.predictInBatches(items, provenance, layout, this::meanOutputs);
   }
 
-  private synchronized float[] meanAnswers(List<float[]> items) {
+  private synchronized float[] meanOutputs(List<float[]> items) {
     Batch batch = new Batch(items.size(), featureOrder);
     items.forEach(batch::add);
     List<SimdNetwork> all = networks();
-    float[][] answers = new float[all.size()][];
-    IntConsumer ask = i -> answers[i] = trees.get(i).mixInto(answers(all.get(i), batch), batch);
-    if (items.size() < ITEMS_WORTH_THREADS) {
-      IntStream.range(0, answers.length).forEach(ask);
+    float[][] outputs = new float[all.size()][];
+    IntConsumer predictOne =
+        i -> outputs[i] = trees.get(i).mixInto(outputs(all.get(i), batch), batch);
+    if (items.size() < MIN_ITEMS_FOR_THREADS) {
+      IntStream.range(0, outputs.length).forEach(predictOne);
     } else {
-      ComputeThreads.shared().forEach(answers.length, ask);
+      ComputeThreads.shared().forEach(outputs.length, predictOne);
     }
-    return TrainedModel.mean(List.of(answers));
+    return TrainedModel.mean(List.of(outputs));
   }
 
-  private float[] answers(SimdNetwork network, Batch batch) {
-    float[] answers = network.predict(batch.features(), batch.items());
+  private float[] outputs(SimdNetwork network, Batch batch) {
+    float[] outputs = network.predict(batch.features(), batch.items());
     for (int item = 0; item < batch.items(); item++) {
-      layout.target().activate(answers, item * layout.target().outputs());
+      layout.target().activate(outputs, item * layout.target().outputs());
     }
-    return answers;
+    return outputs;
   }
 
   private List<SimdNetwork> networks() {
-    List<SimdNetwork> kept = networks.get();
-    if (kept == null) {
-      kept = parameters.stream().map(this::network).toList();
-      networks = new SoftReference<>(kept);
+    List<SimdNetwork> cached = networks.get();
+    if (cached == null) {
+      cached = parameters.stream().map(this::network).toList();
+      networks = new SoftReference<>(cached);
     }
-    return kept;
+    return cached;
   }
 
-  private SimdNetwork network(float[] numbers) {
+  private SimdNetwork network(float[] weights) {
     SimdNetworkBuilder layers =
-        new SimdNetworkBuilder(FloatBuffer.wrap(numbers), layout.networkShape());
+        new SimdNetworkBuilder(FloatBuffer.wrap(weights), layout.networkShape());
     ((DenseArchitecture) layout.architecture()).addForPrediction(layers, layout.itemShape());
     layers.addDense(layout.target().outputs(), false);
     return layers.build(SharedThreads.INSTANCE);

@@ -82,9 +82,9 @@ public final class ModelFile {
     if (adapters != null) {
       zip.add(ADAPTERS, out -> Nd4jArrayCodec.write(adapters.values(), out));
     } else if (networks.size() == 1) {
-      FloatArray updater = networks.get(0).liveState().optimizerState();
-      if (updater.length() > 0) {
-        zip.add(UPDATER_STATE, out -> Nd4jArrayCodec.write(updater, out));
+      FloatArray optimizerState = networks.get(0).liveState().optimizerState();
+      if (optimizerState.length() > 0) {
+        zip.add(UPDATER_STATE, out -> Nd4jArrayCodec.write(optimizerState, out));
       }
     }
   }

@@ -110,13 +110,13 @@ final class ModelFileReader {
 
   private static @Nullable NoveltyDetector familiarity(ZipFile zip, ModelProvenance provenance)
       throws IOException {
-    Optional<NoveltyDetector> test = json(zip, ModelFile.FAMILIARITY, NoveltyDetector.class);
-    if (test.isPresent()
-        && !test.get().fits(layout(provenance).itemShape(), provenance.kind().columns())) {
+    Optional<NoveltyDetector> detector = json(zip, ModelFile.FAMILIARITY, NoveltyDetector.class);
+    if (detector.isPresent()
+        && !detector.get().fits(layout(provenance).itemShape(), provenance.kind().columns())) {
       throw new InvalidModelException(
           "has a " + ModelFile.FAMILIARITY + " of other items than its own");
     }
-    return test.orElse(null);
+    return detector.orElse(null);
   }
 
   /** The values are the last bytes of the entry. */
@@ -178,9 +178,9 @@ final class ModelFileReader {
       }
     }
     if (zip.getEntry(ModelFile.UPDATER_STATE) != null) {
-      int moments = provenance.optimizerStateSize();
-      try (InputStream in = open(zip, ModelFile.UPDATER_STATE, moments)) {
-        Nd4jArrayCodec.check(ModelFile.UPDATER_STATE, in, moments);
+      int stateSize = provenance.optimizerStateSize();
+      try (InputStream in = open(zip, ModelFile.UPDATER_STATE, stateSize)) {
+        Nd4jArrayCodec.check(ModelFile.UPDATER_STATE, in, stateSize);
       }
     }
     var unused = familiarity(zip, provenance);
@@ -191,7 +191,7 @@ final class ModelFileReader {
 
   static TrainedModel forPrediction(ZipFile zip) throws IOException {
     ModelProvenance provenance = provenance(zip);
-    NoveltyDetector test = familiarity(zip, provenance);
+    NoveltyDetector detector = familiarity(zip, provenance);
     NetworkLayout layout = layout(provenance);
     List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
     checkClasses(configuration(zip), layout, provenance);
@@ -199,7 +199,7 @@ final class ModelFileReader {
     TrainedModel model =
         TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()))
             .withTrees(trees);
-    return test == null ? model : model.with(test);
+    return detector == null ? model : model.with(detector);
   }
 
   private static void readInto(FloatArray parameters, ZipFile zip, String entry)
@@ -220,11 +220,12 @@ final class ModelFileReader {
     if (adapters != null) {
       coefficients = FloatArray.joined(List.of(coefficients, adapters.values()));
     }
-    FloatArray updater =
+    FloatArray optimizerState =
         network > 0 || zip.getEntry(ModelFile.UPDATER_STATE) == null
             ? FloatArray.of(new float[0])
             : array(zip, ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
-    return new NetworkState(coefficients, updater, provenance.iterations(), provenance.epochs());
+    return new NetworkState(
+        coefficients, optimizerState, provenance.iterations(), provenance.epochs());
   }
 
   static ModelProvenance provenance(ZipFile zip) throws IOException {

@@ -16,8 +16,8 @@ import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.PlattScaling;
+import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
 import java.util.Objects;
@@ -187,8 +187,8 @@ public record ModelProvenance(
   }
 
   /** Turns the mean answer of the networks into that of the model. */
-  public float[] calibrated(float[] answer) {
-    return calibration().apply(answer);
+  public float[] calibrated(float[] output) {
+    return calibration().apply(output);
   }
 
   private ModelProvenance with(

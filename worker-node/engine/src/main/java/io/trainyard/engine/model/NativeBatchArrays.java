@@ -15,24 +15,25 @@ final class NativeBatchArrays {
   private static final int MAX_SIZES = 4;
 
   private final NetworkLayout layout;
-  private final Map<Integer, Pair> bySize = new LinkedHashMap<>(8, 0.75f, /* accessOrder= */ true);
+  private final Map<Integer, BatchArrays> bySize =
+      new LinkedHashMap<>(8, 0.75f, /* accessOrder= */ true);
 
   NativeBatchArrays(NetworkLayout layout) {
     this.layout = layout;
   }
 
   INDArray features(Batch batch) {
-    INDArray features = pair(batch.items()).features();
+    INDArray features = arraysFor(batch.items()).features();
     ((FloatPointer) features.data().pointer()).put(batch.features(), 0, (int) features.length());
     return features;
   }
 
   INDArray targets(Batch batch) {
-    Pair pair = pair(batch.items());
-    float[] answers = pair.answers();
-    layout.target().encode(batch, answers);
-    ((FloatPointer) pair.targets().data().pointer()).put(answers, 0, answers.length);
-    return pair.targets();
+    BatchArrays arrays = arraysFor(batch.items());
+    float[] targetBuffer = arrays.targetBuffer();
+    layout.target().encode(batch, targetBuffer);
+    ((FloatPointer) arrays.targets().data().pointer()).put(targetBuffer, 0, targetBuffer.length);
+    return arrays.targets();
   }
 
   void release() {
@@ -40,34 +41,34 @@ final class NativeBatchArrays {
     bySize.clear();
   }
 
-  private Pair pair(int items) {
-    Pair pair = bySize.computeIfAbsent(items, this::create);
+  private BatchArrays arraysFor(int batchSize) {
+    BatchArrays arrays = bySize.computeIfAbsent(batchSize, this::create);
     if (bySize.size() > MAX_SIZES) {
       Integer eldest = bySize.keySet().iterator().next();
       close(Objects.requireNonNull(bySize.remove(eldest)));
     }
-    return pair;
+    return arrays;
   }
 
-  private static void close(Pair pair) {
-    pair.features().close();
-    pair.targets().close();
+  private static void close(BatchArrays arrays) {
+    arrays.features().close();
+    arrays.targets().close();
   }
 
-  private Pair create(int items) {
+  private BatchArrays create(int batchSize) {
     List<Integer> network = layout.networkShape();
     long[] shape = new long[network.size() + 1];
-    shape[0] = items;
+    shape[0] = batchSize;
     for (int i = 0; i < network.size(); i++) {
       shape[i + 1] = network.get(i);
     }
-    return new Pair(
+    return new BatchArrays(
         Nd4j.createUninitialized(DataType.FLOAT, shape, 'c'),
         Nd4j.createUninitialized(
-            DataType.FLOAT, new long[] {items, layout.target().outputs()}, 'c'),
-        new float[items * layout.target().outputs()]);
+            DataType.FLOAT, new long[] {batchSize, layout.target().outputs()}, 'c'),
+        new float[batchSize * layout.target().outputs()]);
   }
 
   @SuppressWarnings("ArrayRecordComponent")
-  private record Pair(INDArray features, INDArray targets, float[] answers) {}
+  private record BatchArrays(INDArray features, INDArray targets, float[] targetBuffer) {}
 }

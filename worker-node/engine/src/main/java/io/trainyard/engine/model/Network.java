@@ -21,12 +21,12 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  */
 public final class Network implements TrainableNetwork {
   /** A share of a full batch. With more items, the last batch of an epoch does no harm. */
-  private static final double TINY_BATCH = 1.0 / 8;
+  private static final double TINY_BATCH_FRACTION = 1.0 / 8;
 
   private final NetworkLayout layout;
   private final Hyperparameters hyperparameters;
   private double learningRate;
-  private final MultiLayerNetwork network;
+  private final MultiLayerNetwork dl4j;
   private final Computation computation;
   private float @Nullable [] classWeights;
   private @Nullable Score trainingScore;
@@ -40,15 +40,15 @@ public final class Network implements TrainableNetwork {
   private Network(
       NetworkLayout layout,
       Hyperparameters hyperparameters,
-      Function<MultiLayerNetwork, Optional<? extends Computation>> fast) {
+      Function<MultiLayerNetwork, Optional<? extends Computation>> chooseComputation) {
     this.layout = layout;
     this.hyperparameters = hyperparameters;
     this.learningRate = hyperparameters.learningRate();
-    this.network = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
-    network.init();
-    Optional<? extends Computation> own = fast.apply(network);
+    this.dl4j = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
+    dl4j.init();
+    Optional<? extends Computation> own = chooseComputation.apply(dl4j);
     this.computation =
-        own.isPresent() ? own.get() : new Dl4jComputation(network, layout, learningRate);
+        own.isPresent() ? own.get() : new Dl4jComputation(dl4j, layout, learningRate);
   }
 
   /**
@@ -59,21 +59,21 @@ public final class Network implements TrainableNetwork {
    */
   public static Network initialise(NetworkLayout layout, Hyperparameters hyperparameters) {
     return new Network(
-        layout, hyperparameters, dl4j -> SimdComputation.of(dl4j, layout, hyperparameters));
+        layout, hyperparameters, model -> SimdComputation.of(model, layout, hyperparameters));
   }
 
   /** Networks that are the head of this encoder, and whose parameters include its adapters. */
   public static Factory fineTuning(TunableEncoder encoder) {
-    return (layout, settings) ->
+    return (layout, hyperparameters) ->
         new Network(
             layout,
-            settings,
-            head -> Optional.of(new LoraComputation(head, layout, settings, encoder)));
+            hyperparameters,
+            head -> Optional.of(new LoraComputation(head, layout, hyperparameters, encoder)));
   }
 
   /** A network that computes with DL4J's own layers; tests compare against it. */
   static Network withDl4jLayers(NetworkLayout layout, Hyperparameters hyperparameters) {
-    return new Network(layout, hyperparameters, dl4j -> Optional.empty());
+    return new Network(layout, hyperparameters, model -> Optional.empty());
   }
 
   /**
@@ -133,12 +133,12 @@ public final class Network implements TrainableNetwork {
   /** Fits the first layers to a sample of the training items. */
   public void initFromData(Batch sample) {
     if (layout.architecture().initsFromData()) {
-      float[] first =
+      float[] initial =
           layout
               .architecture()
               .initialParameters(
                   sample, layout.itemShape(), layout.target(), hyperparameters.seed());
-      liveParameters().put(0, first, first.length);
+      liveParameters().put(0, initial, initial.length);
     }
   }
 
@@ -148,12 +148,12 @@ public final class Network implements TrainableNetwork {
   }
 
   public long parameterCount() {
-    return network.numParams();
+    return dl4j.numParams();
   }
 
   /** The number of batches learned so far. */
   public long iteration() {
-    return network.getIterationCount();
+    return dl4j.getIterationCount();
   }
 
   /** Creates an empty batch for this network. */
@@ -174,34 +174,34 @@ public final class Network implements TrainableNetwork {
   /**
    * Learns from a part of a batch, with steps as large as those for the whole batch.
    *
-   * @param parts how many such parts make the whole batch
+   * @param shardCount how many such parts make the whole batch
    */
-  public double trainStep(Batch batch, double parts) {
+  public double trainStep(Batch batch, double shardCount) {
     // So that a resumed training has the same randomness, it depends only on seed and iteration.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
-    Computation.StepResult step =
+    Computation.StepResult result =
         computation.trainStep(
             batch,
             new Computation.StepSettings(
-                learningRate, classWeights, seed, parts, weightOf(batch, parts)));
-    if (step.score() != null) {
-      trainingScore = step.score();
+                learningRate, classWeights, seed, shardCount, gradientScale(batch, shardCount)));
+    if (result.score() != null) {
+      trainingScore = result.score();
     }
-    return step.loss();
+    return result.loss();
   }
 
   /**
    * The mean gradient of a few items is mostly noise, which the optimizer's moments would carry
    * into the following steps. So a tiny batch counts only as much as its items would in a full one.
    */
-  private static double weightOf(Batch batch, double parts) {
-    double share = batch.items() * parts / batch.capacity();
-    return share < TINY_BATCH ? share : 1;
+  private static double gradientScale(Batch batch, double shardCount) {
+    double fraction = batch.items() * shardCount / batch.capacity();
+    return fraction < TINY_BATCH_FRACTION ? fraction : 1;
   }
 
   /** Counts an iteration in which this network had nothing to learn. */
   public void skipIteration() {
-    network.setIterationCount(network.getIterationCount() + 1);
+    dl4j.setIterationCount(dl4j.getIterationCount() + 1);
   }
 
   /**
@@ -239,9 +239,9 @@ public final class Network implements TrainableNetwork {
   /** The state without a copy: it is valid until the next step. */
   @Override
   public NetworkState liveState() {
-    FloatArray updater = computation.parameterStore().optimizerState();
+    FloatArray optimizerState = computation.parameterStore().optimizerState();
     return new NetworkState(
-        liveParameters(), updater, network.getIterationCount(), network.getEpochCount());
+        liveParameters(), optimizerState, dl4j.getIterationCount(), dl4j.getEpochCount());
   }
 
   /**
@@ -252,13 +252,13 @@ public final class Network implements TrainableNetwork {
   @Override
   public void restore(NetworkState state) {
     restoreParameters(state.parameters());
-    FloatArray updater = computation.parameterStore().optimizerState();
+    FloatArray optimizerState = computation.parameterStore().optimizerState();
     if (state.optimizerState().length() > 0) {
-      checkLength("updater state", state.optimizerState().length(), updater.length());
-      updater.set(state.optimizerState());
+      checkLength("updater state", state.optimizerState().length(), optimizerState.length());
+      optimizerState.set(state.optimizerState());
     }
-    network.setIterationCount(state.iteration());
-    network.setEpochCount(state.epoch());
+    dl4j.setIterationCount(state.iteration());
+    dl4j.setEpochCount(state.epoch());
   }
 
   /**
@@ -276,14 +276,14 @@ public final class Network implements TrainableNetwork {
    * afterwards.
    */
   public void release() {
-    if (network.params().wasClosed()) {
+    if (dl4j.params().wasClosed()) {
       return;
     }
-    close(network.params());
-    close(network.getFlattenedGradients());
-    Updater updater = network.getUpdater(false);
-    if (updater != null) {
-      close(updater.getStateViewArray());
+    close(dl4j.params());
+    close(dl4j.getFlattenedGradients());
+    Updater optimizerState = dl4j.getUpdater(false);
+    if (optimizerState != null) {
+      close(optimizerState.getStateViewArray());
     }
     computation.release();
   }
@@ -296,21 +296,21 @@ public final class Network implements TrainableNetwork {
 
   /** Must be called after each epoch. */
   public void epochDone() {
-    network.setEpochCount(network.getEpochCount() + 1);
+    dl4j.setEpochCount(dl4j.getEpochCount() + 1);
   }
 
   /** The configuration from which plain DL4J builds the same network. */
   String dl4jConfigurationJson() {
     MultiLayerConfiguration stock =
         NetworkConfiguration.of(layout, hyperparameters.withLearningRate(learningRate));
-    stock.setIterationCount(network.getIterationCount());
-    stock.setEpochCount(network.getEpochCount());
+    stock.setIterationCount(dl4j.getIterationCount());
+    stock.setEpochCount(dl4j.getEpochCount());
     return stock.toJson();
   }
 
   /** Its arrays may be out of date: see {@link ParameterStore}. */
   MultiLayerNetwork dl4j() {
-    return network;
+    return dl4j;
   }
 
   private static void checkLength(String what, long given, long wanted) {

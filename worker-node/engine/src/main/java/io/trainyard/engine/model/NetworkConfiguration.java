@@ -26,9 +26,9 @@ public final class NetworkConfiguration {
   public static MultiLayerConfiguration of(NetworkLayout layout, Hyperparameters hyperparameters) {
     Optimizer optimizer = Optimizer.of(hyperparameters, layout.model());
     DoubleFunction<IUpdater> updaters =
-        factor ->
+        rateFactor ->
             optimizer.updater(
-                hyperparameters.learningRate(), factor, layout.architecture().adamBeta2());
+                hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2());
     NeuralNetConfiguration.ListBuilder layers =
         new NeuralNetConfiguration.Builder()
             .seed(nativeSeed(hyperparameters.seed()))

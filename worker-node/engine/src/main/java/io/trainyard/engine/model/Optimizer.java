@@ -24,7 +24,7 @@ enum Optimizer {
   private final int momentCount;
 
   /**
-   * @param moments how many numbers it keeps for each parameter between two steps
+   * @param momentCount how many numbers it keeps for each parameter between two steps
    */
   Optimizer(int momentCount) {
     this.momentCount = momentCount;
@@ -40,14 +40,14 @@ enum Optimizer {
   }
 
   /**
-   * @param factor of a layer's rate. Adam's steps have the size of the rate, whatever the gradient;
-   *     those of SGD grow with it, and would explode with a factor above 1
+   * @param rateFactor of a layer's rate. Adam's steps have the size of the rate, whatever the
+   *     gradient; those of SGD grow with it, and would explode with a factor above 1
    */
-  IUpdater updater(double learningRate, double factor, double beta2) {
+  IUpdater updater(double learningRate, double rateFactor, double beta2) {
     return this == SGD
-        ? new Nesterovs(learningRate * Math.min(1, factor), MOMENTUM)
+        ? new Nesterovs(learningRate * Math.min(1, rateFactor), MOMENTUM)
         : new Adam(
-            learningRate * factor,
+            learningRate * rateFactor,
             Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY,
             beta2,
             Adam.DEFAULT_ADAM_EPSILON);
@@ -61,20 +61,20 @@ enum Optimizer {
       double weightDecay,
       List<OptimizerStep.Group> groups) {
     return new OptimizerStep(
-        rule(beta2, settings.parts()),
+        rule(beta2, settings.shardCount()),
         settings.learningRate(),
         iteration,
         decouplesDecay() ? 0 : weightDecay,
         decouplesDecay() ? weightDecay : 0,
         groups,
-        settings.weight());
+        settings.gradientScale());
   }
 
-  private OptimizerStep.Rule rule(double beta2, double parts) {
+  private OptimizerStep.Rule rule(double beta2, double shardCount) {
     return this == SGD
         ? new OptimizerStep.Nesterov(MOMENTUM)
         : new OptimizerStep.Adam(
-            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, parts);
+            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, shardCount);
   }
 
   private boolean decouplesDecay() {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** Lets the small networks of folds answer at the same time; large ones fill the threads alone. */
 public final class ParallelInference {
   /** Of the working memory of all networks, which the heap then has to hold at once. */
-  private static final long MAX_BYTES = 48 << 20;
+  private static final long MAX_WORKING_BYTES = 48 << 20;
 
   private ParallelInference() {}
 
@@ -33,6 +33,6 @@ public final class ParallelInference {
     OptionalLong each = networks.get(0).heapBytes();
     return networks.stream().allMatch(Network::isFast)
         && networks.stream().distinct().count() == networks.size()
-        && each.orElse(MAX_BYTES) * networks.size() <= MAX_BYTES;
+        && each.orElse(MAX_WORKING_BYTES) * networks.size() <= MAX_WORKING_BYTES;
   }
 }

@@ -18,7 +18,7 @@ final class ParameterStore {
   private static final int MAX_PARAMETERS_IN_HEAP = 1_000_000;
 
   private final MultiLayerNetwork network;
-  private final boolean moves;
+  private final boolean movesToHeap;
   private FloatArray parameters;
   private @Nullable FloatArray optimizerState;
 
@@ -27,16 +27,16 @@ final class ParameterStore {
    */
   ParameterStore(MultiLayerNetwork network, boolean fast) {
     this.network = network;
-    this.moves = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
+    this.movesToHeap = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
     this.parameters = of(network.params());
   }
 
   /** Numbers in the heap that begin with those of the network, and go beyond them. */
-  ParameterStore(MultiLayerNetwork network, int count, int moments) {
+  ParameterStore(MultiLayerNetwork network, int parameterCount, int momentCount) {
     this.network = network;
-    this.moves = false;
-    this.parameters = FloatArray.of(Arrays.copyOf(of(network.params()).toArray(), count));
-    this.optimizerState = FloatArray.zeros(count * moments);
+    this.movesToHeap = false;
+    this.parameters = FloatArray.of(Arrays.copyOf(of(network.params()).toArray(), parameterCount));
+    this.optimizerState = FloatArray.zeros(parameterCount * momentCount);
   }
 
   /** Valid until the first call of {@link #optimizerState}. */
@@ -50,7 +50,7 @@ final class ParameterStore {
     checkNotReleased();
     if (optimizerState == null) {
       optimizerState = of(network.getUpdater().getStateViewArray());
-      if (moves) {
+      if (movesToHeap) {
         optimizerState = FloatArray.of(optimizerState.toArray());
         parameters = FloatArray.of(parameters.toArray());
       }

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * of theirs. Not thread-safe.
  */
 public final class TrainedModel implements PredictingModel {
-  private static final int MAX_BATCH = 256;
+  private static final int MAX_BATCH_SIZE = 256;
 
   /** Larger assessments are neither written nor read. */
   private static final int MAX_ASSESSMENT_BYTES = 16 << 20;
 
   /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
-  private static final int MAX_BATCH_NUMBERS = MAX_BATCH * 28 * 28;
+  private static final int MAX_BATCH_FLOATS = MAX_BATCH_SIZE * 28 * 28;
 
   private final List<Network> networks;
   private final List<BlendedTrees> trees;
@@ -165,13 +165,13 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /** The same networks, not copies, with a test for unfamiliar items. */
-  public TrainedModel with(NoveltyDetector test) {
-    return new TrainedModel(networks, trees, provenance, assessment, test, adapters);
+  public TrainedModel with(NoveltyDetector detector) {
+    return new TrainedModel(networks, trees, provenance, assessment, detector, adapters);
   }
 
   /** The same networks, not copies, behind a fine-tuned encoder. */
-  private TrainedModel with(LoraAdapters learned) {
-    return new TrainedModel(networks, trees, provenance, assessment, familiarity, learned);
+  private TrainedModel with(LoraAdapters trained) {
+    return new TrainedModel(networks, trees, provenance, assessment, familiarity, trained);
   }
 
   @Override
@@ -218,30 +218,30 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /**
-   * @param meanAnswers gives the answers for a batch of items, one after the other
+   * @param meanOutputs gives the answers for a batch of items, one after the other
    */
   static float[][] predictInBatches(
       List<float[]> items,
       ModelProvenance provenance,
       NetworkLayout layout,
-      Function<List<float[]>, float[]> meanAnswers) {
+      Function<List<float[]>, float[]> meanOutputs) {
     int size = layout.itemShape().size();
     for (float[] item : items) {
       if (item.length != size) {
         throw new IllegalArgumentException("an item has " + size + " numbers, not " + item.length);
       }
     }
-    float[][] answers = new float[items.size()][];
-    int outputs = layout.target().outputs();
+    float[][] predictions = new float[items.size()][];
+    int outputSize = layout.target().outputs();
     for (int first = 0; first < items.size(); first += batchSize(layout)) {
       int count = Math.min(batchSize(layout), items.size() - first);
-      float[] flat = meanAnswers.apply(items.subList(first, first + count));
+      float[] flat = meanOutputs.apply(items.subList(first, first + count));
       for (int i = 0; i < count; i++) {
-        answers[first + i] =
-            provenance.calibrated(Arrays.copyOfRange(flat, i * outputs, (i + 1) * outputs));
+        predictions[first + i] =
+            provenance.calibrated(Arrays.copyOfRange(flat, i * outputSize, (i + 1) * outputSize));
       }
     }
-    return answers;
+    return predictions;
   }
 
   @Override
@@ -255,8 +255,8 @@ public final class TrainedModel implements PredictingModel {
   }
 
   static int batchSize(NetworkLayout layout) {
-    int fitting = MAX_BATCH_NUMBERS / layout.itemShape().size();
-    return Math.min(MAX_BATCH, Integer.highestOneBit(Math.max(1, fitting)));
+    int fittingItems = MAX_BATCH_FLOATS / layout.itemShape().size();
+    return Math.min(MAX_BATCH_SIZE, Integer.highestOneBit(Math.max(1, fittingItems)));
   }
 
   /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
@@ -264,15 +264,15 @@ public final class TrainedModel implements PredictingModel {
     return mean(ParallelInference.map(networks, i -> networks.get(i).predict(batch)));
   }
 
-  static float[] mean(List<float[]> ofNetworks) {
-    float[] mean = ofNetworks.get(0).clone();
-    for (float[] answers : ofNetworks.subList(1, ofNetworks.size())) {
+  static float[] mean(List<float[]> networkOutputs) {
+    float[] mean = networkOutputs.get(0).clone();
+    for (float[] predictions : networkOutputs.subList(1, networkOutputs.size())) {
       for (int i = 0; i < mean.length; i++) {
-        mean[i] += answers[i];
+        mean[i] += predictions[i];
       }
     }
     for (int i = 0; i < mean.length; i++) {
-      mean[i] /= ofNetworks.size();
+      mean[i] /= networkOutputs.size();
     }
     return mean;
   }

@@ -2,8 +2,8 @@ package io.trainyard.engine.model;
 
 import io.trainyard.engine.archive.StoredZipWriter;
 import io.trainyard.engine.trees.BlendedTrees;
-import io.trainyard.engine.trees.TreeKind;
 import io.trainyard.engine.trees.TreeEnsemble;
+import io.trainyard.engine.trees.TreeKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -51,14 +51,14 @@ final class TreeEntries {
   /** Reads those of an untrusted file; one for each network. */
   static List<BlendedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
     List<BlendedTrees> all = new ArrayList<>();
-    int room = MAX_BYTES;
+    int remainingBytes = MAX_BYTES;
     for (int network = 0; network < provenance.networkCount(); network++) {
       Map<TreeKind, TreeEnsemble> own = new EnumMap<>(TreeKind.class);
       for (TreeKind kind : TreeKind.values()) {
         ZipEntry entry = zip.getEntry(name(kind, network));
         if (entry != null) {
-          byte[] bytes = bytes(zip, entry, room);
-          room -= bytes.length;
+          byte[] bytes = bytes(zip, entry, remainingBytes);
+          remainingBytes -= bytes.length;
           own.put(kind, trees(entry, bytes, provenance));
         }
       }
@@ -67,10 +67,10 @@ final class TreeEntries {
     return all;
   }
 
-  private static byte[] bytes(ZipFile zip, ZipEntry entry, int room) throws IOException {
+  private static byte[] bytes(ZipFile zip, ZipEntry entry, int remainingBytes) throws IOException {
     try (InputStream in = zip.getInputStream(entry)) {
-      byte[] bytes = in.readNBytes(room + 1);
-      if (bytes.length > room) {
+      byte[] bytes = in.readNBytes(remainingBytes + 1);
+      if (bytes.length > remainingBytes) {
         throw new InvalidModelException("has more than " + MAX_BYTES + " bytes of trees");
       }
       return bytes;

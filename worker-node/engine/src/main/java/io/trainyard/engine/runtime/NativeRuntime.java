@@ -35,8 +35,8 @@ import org.nd4j.linalg.factory.Nd4j;
  * </ul>
  */
 public final class NativeRuntime {
-  private static final String THREADS = "OMP_NUM_THREADS";
-  private static final String CORE = "OPENBLAS_CORETYPE";
+  private static final String THREADS_VARIABLE = "OMP_NUM_THREADS";
+  private static final String CORE_VARIABLE = "OPENBLAS_CORETYPE";
   private static final int WARM_UP_STEPS = 3;
 
   private final Map<String, String> environment;
@@ -56,7 +56,7 @@ public final class NativeRuntime {
       return new NativeReport(
           Nd4j.getEnvironment().maxMasterThreads(),
           String.valueOf(nd4j.get("blas.vendor")),
-          environment.getOrDefault(CORE, "chosen by OpenBLAS"),
+          environment.getOrDefault(CORE_VARIABLE, "chosen by OpenBLAS"),
           SimdAvailability.isAvailable(),
           warnings());
     } catch (LinkageError e) {
@@ -100,8 +100,8 @@ public final class NativeRuntime {
 
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    if (!environment.containsKey(THREADS)) {
-      warnings.add(THREADS + " is not set; workers learn fastest with 1.");
+    if (!environment.containsKey(THREADS_VARIABLE)) {
+      warnings.add(THREADS_VARIABLE + " is not set; workers learn fastest with 1.");
     }
     if (!SimdAvailability.isAvailable()) {
       warnings.add(

@@ -31,8 +31,8 @@ public record BestEpoch(
   }
 
   public static BestEpoch better(
-      Optional<BestEpoch> before, int epoch, EvaluationResult result, Target target) {
-    return before
+      Optional<BestEpoch> previous, int epoch, EvaluationResult result, Target target) {
+    return previous
         .filter(best -> !best.isBeatenBy(result, target))
         .filter(best -> !(best.score.equals(result.score()) && result.loss() < best.loss))
         .orElse(of(epoch, result));

@@ -13,13 +13,15 @@ import java.util.function.BooleanSupplier;
 
 /** Computes how much an item of each class counts in the loss. */
 public final class ClassWeights {
-  private static final int BATCH = 1024;
+  private static final int BATCH_SIZE = 1024;
 
   private ClassWeights() {}
 
-  public static boolean isBalanced(NetworkLayout layout, Hyperparameters settings) {
+  public static boolean isBalanced(NetworkLayout layout, Hyperparameters hyperparameters) {
     return layout.target().classes() > 0
-        && settings.get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model()).equals("balanced");
+        && hyperparameters
+            .get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model())
+            .equals("balanced");
   }
 
   /**
@@ -31,23 +33,24 @@ public final class ClassWeights {
    */
   public static Optional<float[]> balanced(SplitData training, int classes, BooleanSupplier stopped)
       throws IOException {
-    long[] items = new long[classes];
+    long[] counts = new long[classes];
     // Reads the labels only.
-    Batch batch = new Batch(BATCH, new int[0]);
+    Batch batch = new Batch(BATCH_SIZE, new int[0]);
     try (ItemStream stream = training.inOrder()) {
       while (stream.next(batch)) {
         for (int i = 0; i < batch.items(); i++) {
-          items[batch.classOf(i)]++;
+          counts[batch.classOf(i)]++;
         }
         if (stopped.getAsBoolean()) {
           return Optional.empty();
         }
       }
     }
-    long present = Arrays.stream(items).filter(count -> count > 0).count();
+    long presentClasses = Arrays.stream(counts).filter(count -> count > 0).count();
     float[] weights = new float[classes];
     for (int i = 0; i < classes; i++) {
-      weights[i] = items[i] == 0 ? 0 : (float) ((double) training.items() / (present * items[i]));
+      weights[i] =
+          counts[i] == 0 ? 0 : (float) ((double) training.items() / (presentClasses * counts[i]));
     }
     return Optional.of(weights);
   }

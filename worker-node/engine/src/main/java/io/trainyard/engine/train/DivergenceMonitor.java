@@ -12,32 +12,35 @@ import java.util.Optional;
 final class DivergenceMonitor implements AutoCloseable {
   private final TrainingJob job;
   private final Network network;
-  private final ProgressTracker tally;
+  private final ProgressTracker tracker;
   private final EarlyStoppingMonitor earlyStopping;
-  private final ExplosionDetector explosion;
+  private final ExplosionDetector explosionDetector;
   private final FallbackNetwork fallback;
 
   DivergenceMonitor(
-      TrainingJob job, Network network, ProgressTracker tally, EarlyStoppingMonitor earlyStopping) {
+      TrainingJob job,
+      Network network,
+      ProgressTracker tracker,
+      EarlyStoppingMonitor earlyStopping) {
     TrainingProgress from = job.startProgress();
     this.job = job;
     this.network = network;
-    this.tally = tally;
+    this.tracker = tracker;
     this.earlyStopping = earlyStopping;
-    this.explosion =
+    this.explosionDetector =
         new ExplosionDetector(job.layout().target().guessingLoss(), from.lastLoss(), from.epoch());
-    this.fallback = new FallbackNetwork(network, explosion);
+    this.fallback = new FallbackNetwork(network, explosionDetector);
   }
 
-  ExplosionDetector explosion() {
-    return explosion;
+  ExplosionDetector explosionDetector() {
+    return explosionDetector;
   }
 
   /** Takes the loss of a batch that the tally has not counted yet. */
   Optional<TrainingOutcome> checkLoss(double loss) {
-    explosion.add(loss);
+    explosionDetector.add(loss);
     fallback.batchDone(loss);
-    return Double.isFinite(loss) ? Optional.empty() : diverged(tally.iteration() + 1, loss);
+    return Double.isFinite(loss) ? Optional.empty() : diverged(tracker.iteration() + 1, loss);
   }
 
   Optional<TrainingOutcome> checkCountedBatch() {
@@ -46,61 +49,64 @@ final class DivergenceMonitor implements AutoCloseable {
 
   /** Returns whether the state is fit for a checkpoint. */
   boolean roundDone() {
-    fallback.roundDone(tally.iteration());
-    return explosion.isCalm() || endsWithBestAnyway();
+    fallback.roundDone(tracker.iteration());
+    return explosionDetector.isCalm() || endsWithBestAnyway();
   }
 
   Optional<TrainingOutcome> checkEpoch() {
     // A ReLU can hide a NaN from the loss.
     if (!network.liveState().parameters().isFinite()) {
-      return diverged(tally.iteration(), Double.NaN);
+      return diverged(tracker.iteration(), Double.NaN);
     }
     boolean lastChance =
-        tally.epochsDone() + 1 >= tally.hyperparameters().epochs()
-            && earlyStopping.kept().isEmpty();
+        tracker.epochsDone() + 1 >= tracker.hyperparameters().epochs()
+            && earlyStopping.modelEpoch().isEmpty();
     return checkCurve(lastChance);
   }
 
   Optional<TrainingOutcome> checkValidation(EvaluationResult result) {
     // An epoch of a tiny dataset can end within the spike of the first steps.
-    boolean finiteCounts = tally.iteration() > ExplosionDetector.SPIKE && !endsWithBestAnyway();
-    if (finiteCounts ? explosion.isConfirmedBy(result) : result.hasDiverged()) {
+    boolean finiteLossCounts =
+        tracker.iteration() > ExplosionDetector.SPIKE_ITERATIONS && !endsWithBestAnyway();
+    if (finiteLossCounts ? explosionDetector.isConfirmedBy(result) : result.hasDiverged()) {
       return diverged(result);
     }
-    double rate = tally.hyperparameters().learningRate();
-    if (tally.epochsDone() == 0 && explosion.hasNotRecovered(tally.epoch(), result.loss(), rate)) {
+    double rate = tracker.hyperparameters().learningRate();
+    if (tracker.epochsDone() == 0
+        && explosionDetector.hasNotRecovered(tracker.epoch(), result.loss(), rate)) {
       // The fallback may be one of the networks that only guess.
       return Optional.of(
           new TrainingOutcome.Diverged(
-              tally.iteration(), lossAtEndOfCurve(), rate, Optional.empty()));
+              tracker.iteration(), lossAtEndOfCurve(), rate, Optional.empty()));
     }
     return Optional.empty();
   }
 
   Optional<TrainingOutcome> checkTest(EvaluationResult result) {
-    return explosion.isConfirmedBy(result) ? diverged(result) : Optional.empty();
+    return explosionDetector.isConfirmedBy(result) ? diverged(result) : Optional.empty();
   }
 
   /** Called at the start and after each epoch, with the validation of the network if it has one. */
   void updateFallback(Optional<EvaluationResult> result) {
     FloatArray best = earlyStopping.bestParameters();
-    if (best == null || fallback.hasRoomForMoments()) {
-      fallback.offer(tally.iteration(), result);
+    if (best == null || fallback.canCopyOptimizerState()) {
+      fallback.offer(tracker.iteration(), result);
     }
     if (best != null) {
       BestEpoch epoch = earlyStopping.best().orElseThrow();
-      long since = (tally.epochsDone() - epoch.epoch()) * job.iterationsPerEpoch();
-      fallback.borrow(tally.iteration() - tally.epoch().iterations() - since, epoch, best);
+      long iterationsSinceBest = (tracker.epochsDone() - epoch.epoch()) * job.iterationsPerEpoch();
+      fallback.borrow(
+          tracker.iteration() - tracker.epoch().iterations() - iterationsSinceBest, epoch, best);
     }
   }
 
   void beforeNewLearningRate() {
-    fallback.offer(tally.iteration(), Optional.empty());
+    fallback.offer(tracker.iteration(), Optional.empty());
   }
 
   private Optional<TrainingOutcome> checkCurve(boolean lastChance) {
-    return explosion.hasExploded(lastChance) && !endsWithBestAnyway()
-        ? diverged(tally.iteration(), lossAtEndOfCurve())
+    return explosionDetector.hasExploded(lastChance) && !endsWithBestAnyway()
+        ? diverged(tracker.iteration(), lossAtEndOfCurve())
         : Optional.empty();
   }
 
@@ -108,25 +114,26 @@ final class DivergenceMonitor implements AutoCloseable {
   private boolean endsWithBestAnyway() {
     return earlyStopping.canStopEarly()
         && earlyStopping
-            .kept()
-            .filter(best -> !explosion.isFarAboveGuessing(best.loss()))
+            .modelEpoch()
+            .filter(best -> !explosionDetector.isFarAboveBaseline(best.loss()))
             .isPresent();
   }
 
   private Optional<TrainingOutcome> diverged(EvaluationResult result) {
-    return diverged(tally.iteration(), result.hasDiverged() ? result.loss() : lossAtEndOfCurve());
+    return diverged(tracker.iteration(), result.hasDiverged() ? result.loss() : lossAtEndOfCurve());
   }
 
-  private Optional<TrainingOutcome> diverged(long at, double loss) {
-    double rate = tally.hyperparameters().learningRate();
+  private Optional<TrainingOutcome> diverged(long iteration, double loss) {
+    double rate = tracker.hyperparameters().learningRate();
     return Optional.of(
-        new TrainingOutcome.Diverged(at, loss, rate, fallback.asStateAfter(tally, at, loss)));
+        new TrainingOutcome.Diverged(
+            iteration, loss, rate, fallback.afterDivergence(tracker, iteration, loss)));
   }
 
   /** With two decimals. The error then names the loss that the chart shows. */
   private double lossAtEndOfCurve() {
-    tally.completeCurve();
-    return Math.rint(tally.reportedLoss() * 100) / 100;
+    tracker.completeCurve();
+    return Math.rint(tracker.reportedLoss() * 100) / 100;
   }
 
   @Override

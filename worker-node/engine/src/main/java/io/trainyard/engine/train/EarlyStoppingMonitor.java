@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class EarlyStoppingMonitor {
   private final long patience;
   private final Target target;
-  private final @Nullable Network keeper;
+  private final @Nullable Network networkToCopy;
   private Optional<BestEpoch> best;
   private @Nullable Integer lastImprovement;
   private @Nullable FloatArray bestParameters;
@@ -30,7 +30,7 @@ public final class EarlyStoppingMonitor {
     this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
     this.target = job.layout().target();
     boolean keepsBest = network != null && job.keepsBest();
-    this.keeper = keepsBest ? network : null;
+    this.networkToCopy = keepsBest ? network : null;
     Optional<TrainingSnapshot> from = job.resumeFrom();
     this.lastImprovement = from.map(state -> state.progress().lastImprovement()).orElse(null);
     this.bestParameters =
@@ -46,7 +46,7 @@ public final class EarlyStoppingMonitor {
   void add(int epoch, EvaluationResult result) {
     if (patience > 0
         && (lastImprovement == null
-            || best.map(before -> before.isBeatenBy(result, target)).orElse(true))) {
+            || best.map(previous -> previous.isBeatenBy(result, target)).orElse(true))) {
       lastImprovement = epoch;
     }
     offer(epoch, result);
@@ -54,11 +54,11 @@ public final class EarlyStoppingMonitor {
 
   /** Keeps the network if it is the best so far. Does not use up any patience. */
   void offer(int epoch, EvaluationResult result) {
-    BestEpoch now = BestEpoch.better(best, epoch, result, target);
-    if (keeper != null && now.epoch() == epoch) {
-      bestParameters = keeper.copyParameters();
+    BestEpoch newBest = BestEpoch.better(best, epoch, result, target);
+    if (networkToCopy != null && newBest.epoch() == epoch) {
+      bestParameters = networkToCopy.copyParameters();
     }
-    best = Optional.of(now);
+    best = Optional.of(newBest);
   }
 
   boolean canStopEarly() {
@@ -81,7 +81,7 @@ public final class EarlyStoppingMonitor {
   }
 
   /** The epoch whose network becomes the model; empty if it is simply the last one. */
-  Optional<BestEpoch> kept() {
+  Optional<BestEpoch> modelEpoch() {
     return bestParameters == null ? Optional.empty() : best;
   }
 

@@ -19,13 +19,13 @@ public record EpochProgress(long iterations, long items, double loss, double sec
     }
   }
 
-  EpochProgress plusBatch(int learned, double lossOfBatch) {
+  EpochProgress plusBatch(int batchSize, double batchLoss) {
     return new EpochProgress(
-        iterations + 1, items + learned, loss + lossOfBatch * learned, seconds);
+        iterations + 1, items + batchSize, loss + batchLoss * batchSize, seconds);
   }
 
-  EpochProgress withSeconds(double all) {
-    return new EpochProgress(iterations, items, loss, all);
+  EpochProgress withSeconds(double totalSeconds) {
+    return new EpochProgress(iterations, items, loss, totalSeconds);
   }
 
   public double meanLoss() {

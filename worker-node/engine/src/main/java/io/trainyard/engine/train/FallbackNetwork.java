@@ -17,17 +17,17 @@ final class FallbackNetwork implements AutoCloseable {
   private static final int ITERATIONS_BETWEEN_COPIES = 200;
 
   /** 16 MB, which stay in the heap. A larger network needs its memory for learning. */
-  private static final int MAX_MOMENTS = 4_000_000;
+  private static final int MAX_OPTIMIZER_STATE_FLOATS = 4_000_000;
 
   private final TrainableNetwork network;
   private final ExplosionDetector explosion;
   private @Nullable FloatArray parameters;
-  private @Nullable FloatArray moments;
+  private @Nullable FloatArray optimizerState;
   private boolean borrowed;
   private boolean batchSeen;
   private @Nullable Score score;
   private long iteration;
-  private long lastOffer;
+  private long lastOfferIteration;
 
   FallbackNetwork(TrainableNetwork network, ExplosionDetector explosion) {
     this.network = network;
@@ -42,43 +42,43 @@ final class FallbackNetwork implements AutoCloseable {
     batchSeen = true;
   }
 
-  void roundDone(long now) {
-    if (now - lastOffer >= ITERATIONS_BETWEEN_COPIES) {
-      offer(now, Optional.empty());
+  void roundDone(long currentIteration) {
+    if (currentIteration - lastOfferIteration >= ITERATIONS_BETWEEN_COPIES) {
+      offer(currentIteration, Optional.empty());
     }
   }
 
   /** Copies the network if it is better than the kept one. */
-  void offer(long now, Optional<EvaluationResult> validation) {
-    lastOffer = now;
-    if (now == 0 || !isBetter(validation)) {
+  void offer(long currentIteration, Optional<EvaluationResult> validation) {
+    lastOfferIteration = currentIteration;
+    if (currentIteration == 0 || !isBetter(validation)) {
       return;
     }
     NetworkState live = network.liveState();
     if (live.parameters().isFinite()) {
       close();
       keep(
-          now,
+          currentIteration,
           validation.map(EvaluationResult::score).orElse(null),
           live.parameters().copy(),
           false);
-      moments =
-          hasRoomForMoments() && live.optimizerState().isFinite()
+      optimizerState =
+          canCopyOptimizerState() && live.optimizerState().isFinite()
               ? live.optimizerState().copy()
               : null;
     }
   }
 
-  boolean hasRoomForMoments() {
-    return network.liveState().optimizerState().length() <= MAX_MOMENTS;
+  boolean canCopyOptimizerState() {
+    return network.liveState().optimizerState().length() <= MAX_OPTIMIZER_STATE_FLOATS;
   }
 
   /** Uses the copy of a training that keeps its best network anyway, which saves memory. */
-  void borrow(long after, BestEpoch best, FloatArray copy) {
-    if (!explosion.isFarAboveGuessing(best.loss())
+  void borrow(long copyIteration, BestEpoch best, FloatArray copy) {
+    if (!explosion.isFarAboveBaseline(best.loss())
         && (score == null || best.score().isBetterThan(score))) {
       close();
-      keep(after, best.score(), copy, true);
+      keep(copyIteration, best.score(), copy, true);
     }
   }
 
@@ -87,12 +87,13 @@ final class FallbackNetwork implements AutoCloseable {
       return validation.isPresent() && validation.get().score().isBetterThan(score);
     }
     return explosion.isCalm()
-        && validation.filter(result -> explosion.isFarAboveGuessing(result.loss())).isEmpty();
+        && validation.filter(result -> explosion.isFarAboveBaseline(result.loss())).isEmpty();
   }
 
-  private void keep(long after, @Nullable Score itsScore, FloatArray copy, boolean isBorrowed) {
-    iteration = after;
-    score = itsScore;
+  private void keep(
+      long copyIteration, @Nullable Score copyScore, FloatArray copy, boolean isBorrowed) {
+    iteration = copyIteration;
+    score = copyScore;
     parameters = copy;
     borrowed = isBorrowed;
   }
@@ -102,18 +103,19 @@ final class FallbackNetwork implements AutoCloseable {
    * steps are then up to 6.6 times the rate, because it corrects for empty moments only at low
    * iteration counts.
    */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(ProgressTracker tally, long at, double loss) {
+  Optional<TrainingOutcome.KeptNetwork> afterDivergence(
+      ProgressTracker tracker, long divergedIteration, double loss) {
     if (parameters == null) {
       return Optional.empty();
     }
-    TrainingProgress end = tally.afterDivergence(at, loss, iteration);
-    FloatArray updater =
-        moments == null
+    TrainingProgress end = tracker.afterDivergence(divergedIteration, loss, iteration);
+    FloatArray stateCopy =
+        optimizerState == null
             ? FloatArray.zeros(network.liveState().optimizerState().length())
-            : moments.copy();
+            : optimizerState.copy();
     return Optional.of(
         new TrainingOutcome.KeptNetwork(
-            TrainingSnapshot.of(parameters.copy(), updater, end), iteration));
+            TrainingSnapshot.of(parameters.copy(), stateCopy, end), iteration));
   }
 
   @Override
@@ -122,6 +124,6 @@ final class FallbackNetwork implements AutoCloseable {
       parameters.release();
     }
     parameters = null;
-    moments = null;
+    optimizerState = null;
   }
 }

@@ -53,10 +53,10 @@ final class HyperparameterUpdates {
    * Applies the requests that are due before an iteration and returns them.
    *
    * @param keys the hyperparameters that may change now
-   * @param fewestEpochs the number of epochs already begun; a request cannot go below it
+   * @param minEpochs the number of epochs already begun; a request cannot go below it
    */
   List<AppliedSteering> applyDue(
-      Set<SteerableHyperparameter> keys, long nextIteration, int fewestEpochs) {
+      Set<SteerableHyperparameter> keys, long nextIteration, int minEpochs) {
     List<HyperparameterRequest> requests = source.newestRequests();
     if (requests.isEmpty() && recorded.isEmpty()) {
       return List.of();
@@ -66,7 +66,7 @@ final class HyperparameterUpdates {
       if (keys.contains(request.key()) && isNew(request)) {
         double value =
             request.key() == SteerableHyperparameter.EPOCHS
-                ? Math.max(request.value(), fewestEpochs)
+                ? Math.max(request.value(), minEpochs)
                 : request.value();
         AppliedSteering steering = new AppliedSteering(request, value, nextIteration);
         apply(steering);

@@ -12,7 +12,7 @@ import io.trainyard.contract.run.ModelType;
  * @param warmupEpochs epochs in which the rate rises
  */
 record LearningRateSchedule(String name, double warmupEpochs, long iterationsPerEpoch) {
-  private static final int STEPS = 3;
+  private static final int DECAY_STAGES = 3;
 
   static LearningRateSchedule of(
       Hyperparameters hyperparameters, ModelType model, long iterationsPerEpoch) {
@@ -25,31 +25,37 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
   /**
    * The learning rate of an iteration, always above 0.
    *
-   * @param highest the run's learning rate
+   * @param peakRate the run's learning rate
    * @param iteration counted from 0 over all epochs since the first one, also if the run continues
    *     another
    * @param epochs the number of epochs that are planned now
    */
-  double rate(double highest, long iteration, int epochs) {
-    double warmup = warmupEpochs * iterationsPerEpoch;
-    double all = (double) epochs * iterationsPerEpoch;
-    double risen = iteration + 1 < warmup ? (iteration + 1) / warmup : 1;
+  double rate(double peakRate, long iteration, int epochs) {
+    double warmupIterations = warmupEpochs * iterationsPerEpoch;
+    double totalIterations = (double) epochs * iterationsPerEpoch;
+    double warmupFactor = iteration + 1 < warmupIterations ? (iteration + 1) / warmupIterations : 1;
     return switch (name) {
       case "cosine" ->
-          highest * (iteration <= warmup ? risen : cosine((iteration - warmup) / (all - warmup)));
-      case "step" -> highest * risen * StrictMath.pow(0.1, Math.floor(STEPS * iteration / all));
-      default -> highest * risen;
+          peakRate
+              * (iteration <= warmupIterations
+                  ? warmupFactor
+                  : cosine((iteration - warmupIterations) / (totalIterations - warmupIterations)));
+      case "step" ->
+          peakRate
+              * warmupFactor
+              * StrictMath.pow(0.1, Math.floor(DECAY_STAGES * iteration / totalIterations));
+      default -> peakRate * warmupFactor;
     };
   }
 
   /**
    * Falls from 1 to 0 like half a wave.
    *
-   * @param share of the run, below 1
+   * @param fraction of the run, below 1
    */
-  private static double cosine(double share) {
+  private static double cosine(double fraction) {
     // The usual (1 + cos(pi * share)) / 2 would be rounded to 0 at the end of a long run.
-    double root = StrictMath.cos(Math.PI / 2 * share);
+    double root = StrictMath.cos(Math.PI / 2 * fraction);
     return root * root;
   }
 }

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
  * not matter that a round delivers them all at its end. Not thread-safe.
  */
 public final class LossCurve {
-  private static final int USUAL_STEP = 10;
+  private static final int DEFAULT_INTERVAL = 10;
 
   /** A short training takes smaller steps, so that it has this number of points. */
   private static final int MIN_POINTS = 50;
 
   /** A chart cannot show more, and a small network makes thousands of iterations a second. */
-  private static final double SHORTEST_SECONDS = 0.05;
+  private static final double MIN_SECONDS_PER_POINT = 0.05;
 
   /** However fast it is, a long training keeps this number of points. */
-  private static final int KEPT_POINTS = 500;
+  private static final int MIN_POINTS_OF_LONG_TRAINING = 500;
 
   private final long iterationsPerEpoch;
   private final boolean endsWithSmallBatch;
   private double roundEnd;
   private double secondsPerItem;
-  private long itemsToCome;
+  private long remainingItems;
   private int iterations;
   private long items;
   private double loss;
@@ -59,15 +59,15 @@ public final class LossCurve {
 
   /** Spreads the time since the previous round over the batches, which are to be added next. */
   public void roundEnded(List<BatchMetrics> batches, double now) {
-    itemsToCome = batches.stream().mapToLong(BatchMetrics::items).sum();
-    secondsPerItem = Math.max(0, now - roundEnd) / itemsToCome;
+    remainingItems = batches.stream().mapToLong(BatchMetrics::items).sum();
+    secondsPerItem = Math.max(0, now - roundEnd) / remainingItems;
     roundEnd = now;
   }
 
   void add(BatchMetrics batch) {
     iterations++;
     items += batch.items();
-    itemsToCome -= batch.items();
+    remainingItems -= batch.items();
     loss += batch.loss() * batch.items();
     seconds += secondsPerItem * batch.items();
     Score score = batch.score();
@@ -86,11 +86,12 @@ public final class LossCurve {
    */
   boolean isDue(long inEpoch, long total) {
     long left = iterationsPerEpoch - inEpoch;
-    long step = Math.max(1, Math.min(USUAL_STEP, total / MIN_POINTS));
+    long interval = Math.max(1, Math.min(DEFAULT_INTERVAL, total / MIN_POINTS));
     // The mean of a few items at the end of an epoch would be a spike.
-    boolean leavesLittle = 2 * left < step || (left == 1 && endsWithSmallBatch);
-    boolean longEnough = seconds >= SHORTEST_SECONDS || iterations >= total / KEPT_POINTS;
-    return left == 0 || (inEpoch % step == 0 && longEnough && !leavesLittle);
+    boolean tooCloseToEnd = 2 * left < interval || (left == 1 && endsWithSmallBatch);
+    boolean longEnough =
+        seconds >= MIN_SECONDS_PER_POINT || iterations >= total / MIN_POINTS_OF_LONG_TRAINING;
+    return left == 0 || (inEpoch % interval == 0 && longEnough && !tooCloseToEnd);
   }
 
   /** Whether all iterations are part of a point that was taken. */
@@ -99,7 +100,7 @@ public final class LossCurve {
   }
 
   Point takePoint() {
-    Duration age = Duration.ofNanos(Math.round(itemsToCome * secondsPerItem * 1e9));
+    Duration age = Duration.ofNanos(Math.round(remainingItems * secondsPerItem * 1e9));
     Score score =
         scoreSum == null ? null : new Score(scoreSum.metric(), scoreSum.value() / scoredItems);
     Point point = new Point(loss / items, score, items / Math.max(1e-9, seconds), age);

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /** Adds up the time spent in each phase. Not thread-safe; only one phase runs at a time. */
 public final class PhaseTimer {
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final LongSupplier ticker;
   private final Map<TrainingPhase, Long> nanos = new EnumMap<>(TrainingPhase.class);
@@ -35,7 +35,7 @@ public final class PhaseTimer {
   }
 
   public double seconds(TrainingPhase phase) {
-    return nanos.getOrDefault(phase, 0L) / NANOS;
+    return nanos.getOrDefault(phase, 0L) / NANOS_PER_SECOND;
   }
 
   public PhaseTimes times() {

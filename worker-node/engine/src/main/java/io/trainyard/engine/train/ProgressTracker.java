@@ -24,7 +24,7 @@ public final class ProgressTracker {
   private static final Set<SteerableHyperparameter> BETWEEN_EPOCHS =
       EnumSet.of(SteerableHyperparameter.EPOCHS);
 
-  private static final Set<SteerableHyperparameter> AT_EPOCHS_START =
+  private static final Set<SteerableHyperparameter> AT_EPOCH_START =
       EnumSet.of(SteerableHyperparameter.LEARNING_RATE);
   private static final Set<SteerableHyperparameter> WITHIN_EPOCH =
       EnumSet.allOf(SteerableHyperparameter.class);
@@ -120,17 +120,17 @@ public final class ProgressTracker {
 
   /** Applies the steering that is due before the next iteration, and returns it. */
   public List<AppliedSteering> applySteering() {
-    return applySteering(epoch.iterations() == 0 ? AT_EPOCHS_START : WITHIN_EPOCH);
+    return applySteering(epoch.iterations() == 0 ? AT_EPOCH_START : WITHIN_EPOCH);
   }
 
   private List<AppliedSteering> applySteering(Set<SteerableHyperparameter> keys) {
-    int begun = epoch.iterations() > 0 ? epochsDone + 1 : epochsDone;
-    List<AppliedSteering> applied = updates.applyDue(keys, iteration + 1, begun);
+    int epochsBegun = epoch.iterations() > 0 ? epochsDone + 1 : epochsDone;
+    List<AppliedSteering> applied = updates.applyDue(keys, iteration + 1, epochsBegun);
     applied.forEach(listener::steeringApplied);
     return applied;
   }
 
-  public void count(BatchMetrics batch) {
+  public void addBatch(BatchMetrics batch) {
     iteration++;
     items += batch.items();
     epoch = epoch.plusBatch(batch.items(), batch.loss());
@@ -170,13 +170,13 @@ public final class ProgressTracker {
   }
 
   private long totalIterations() {
-    int epochsToCome = hyperparameters().epochs() - epochsDone;
-    return iteration - epoch.iterations() + epochsToCome * curve.iterationsPerEpoch();
+    int remainingEpochs = hyperparameters().epochs() - epochsDone;
+    return iteration - epoch.iterations() + remainingEpochs * curve.iterationsPerEpoch();
   }
 
   /** Must be called after the epoch's validation, before the network learns more. */
   public void endEpoch(Optional<EvaluationResult> result, double seconds) {
-    long learned = epoch.items();
+    long epochItems = epoch.items();
     epochsDone++;
     lastLoss = epoch.meanLoss();
     epoch = EpochProgress.NONE;
@@ -190,7 +190,7 @@ public final class ProgressTracker {
             lastLoss,
             validation,
             seconds,
-            learned / Math.max(1e-9, seconds)));
+            epochItems / Math.max(1e-9, seconds)));
   }
 
   /** To be called after the last epoch. */
@@ -207,12 +207,12 @@ public final class ProgressTracker {
    * The progress of the network that remains of a diverged training. It counts one iteration more
    * than the training, so that it becomes the newest checkpoint.
    */
-  public TrainingProgress afterDivergence(long at, double loss, long keptIteration) {
+  public TrainingProgress afterDivergence(long divergedIteration, double loss, long keptIteration) {
     return TrainingProgress.atEndOfEpoch(
         Math.min(epochsDone + 1, hyperparameters().epochs()),
-        at + 1,
+        divergedIteration + 1,
         updates.applied(),
-        new TrainingProgress.Divergence(at, Double.toString(loss), keptIteration),
+        new TrainingProgress.Divergence(divergedIteration, Double.toString(loss), keptIteration),
         null);
   }
 }

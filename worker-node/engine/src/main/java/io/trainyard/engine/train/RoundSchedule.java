@@ -22,28 +22,28 @@ import org.jspecify.annotations.Nullable;
 /** Cuts the epochs of a training into rounds, and gives them their rates. Not thread-safe. */
 final class RoundSchedule {
   private final TrainingJob job;
-  private final ProgressTracker tally;
+  private final ProgressTracker tracker;
   private final HelperWorkers helpers;
   private final TrainableNetwork network;
-  private final LearningRateSchedule rates;
+  private final LearningRateSchedule learningRateSchedule;
   private final WorkerCounts workers;
-  private @Nullable Division ahead;
+  private @Nullable Division plannedAhead;
 
   RoundSchedule(
-      TrainingJob job, ProgressTracker tally, HelperWorkers helpers, TrainableNetwork network) {
+      TrainingJob job, ProgressTracker tracker, HelperWorkers helpers, TrainableNetwork network) {
     this.job = job;
-    this.tally = tally;
+    this.tracker = tracker;
     this.helpers = helpers;
     this.network = network;
-    this.rates =
+    this.learningRateSchedule =
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
     this.workers = new WorkerCounts(helpers, job.startProgress().workers());
   }
 
   Round next() {
-    Division division = ahead == null ? divide(0) : ahead;
-    ahead = null;
+    Division division = plannedAhead == null ? divide(0) : plannedAhead;
+    plannedAhead = null;
     return round(division);
   }
 
@@ -51,26 +51,27 @@ final class RoundSchedule {
    * At the end of an epoch: the first round of the next, if helpers can begin it during the
    * validation.
    */
-  Optional<Round> duringValidation(long expectedNanos) {
+  Optional<Round> planDuringValidation(long expectedNanos) {
     if (!(helpers instanceof AdaptiveWorkers)
-        || tally.epochsDone() + 1 >= tally.hyperparameters().epochs()) {
+        || tracker.epochsDone() + 1 >= tracker.hyperparameters().epochs()) {
       return Optional.empty();
     }
-    ahead = divide(expectedNanos);
-    return Optional.of(round(ahead)).filter(round -> round.shares() > 1);
+    plannedAhead = divide(expectedNanos);
+    return Optional.of(round(plannedAhead)).filter(round -> round.shares() > 1);
   }
 
   /** The batches after the next round, up to half its length: later, its results would be stale. */
   Iterator<Round> following(Round next) {
-    return LongStream.range(next.iterations(), Math.min(left(), next.iterations() * 3L / 2))
-        .mapToObj(offset -> round(Division.ALONE, tally.position() + offset))
+    return LongStream.range(
+            next.iterations(), Math.min(maxRoundIterations(), next.iterations() * 3L / 2))
+        .mapToObj(offset -> round(Division.ALONE, tracker.position() + offset))
         .iterator();
   }
 
   /** To be called after the last epoch. */
-  void end(FloatArray kept) {
+  void end(FloatArray modelParameters) {
     if (helpers instanceof AdaptiveWorkers adaptive) {
-      adaptive.trainingEnded(kept, tally.epochsDone());
+      adaptive.trainingEnded(modelParameters, tracker.epochsDone());
     }
   }
 
@@ -79,14 +80,18 @@ final class RoundSchedule {
   }
 
   private Division divide(long busyNanos) {
-    int count = workers.ofNextRound(tally.iteration());
+    int count = workers.ofNextRound(tracker.iteration());
     if (helpers instanceof AdaptiveWorkers adaptive) {
       Division division =
           adaptive.divide(
               new AdaptiveWorkers.Upcoming(
-                  round(Division.ALONE), tally.iteration(), left(), busyNanos, mergesSteps()),
+                  round(Division.ALONE),
+                  tracker.iteration(),
+                  maxRoundIterations(),
+                  busyNanos,
+                  mergesSteps()),
               network);
-      workers.note(tally.iteration(), Math.max(count, division.weights().size()));
+      workers.note(tracker.iteration(), Math.max(count, division.weights().size()));
       return division;
     }
     int length = ShareLimits.of(job, count).roundIterations();
@@ -95,24 +100,29 @@ final class RoundSchedule {
 
   private boolean mergesSteps() {
     return helpers instanceof AdaptiveWorkers
-        && StepMerging.suits(job, tally.hyperparameters(), tally.iteration());
+        && StepMerging.suits(job, tracker.hyperparameters(), tracker.iteration());
   }
 
-  private long left() {
+  private long maxRoundIterations() {
     long perEpoch = job.iterationsPerEpoch();
-    return Math.min(perEpoch - tally.position() % perEpoch, tally.iterationsUntilSteering());
+    return Math.min(perEpoch - tracker.position() % perEpoch, tracker.iterationsUntilSteering());
   }
 
   private Round round(Division division) {
-    return round(division, tally.position());
+    return round(division, tracker.position());
   }
 
   private Round round(Division division, long position) {
     long perEpoch = job.iterationsPerEpoch();
-    Hyperparameters now = tally.hyperparameters();
+    Hyperparameters hyperparameters = tracker.hyperparameters();
     List<Double> learningRates = new ArrayList<>();
-    for (long at = position, end = at + Math.min(left(), division.iterations()); at < end; at++) {
-      learningRates.add(rates.rate(now.learningRate(), at, now.epochs()));
+    for (long iteration = position,
+            end = iteration + Math.min(maxRoundIterations(), division.iterations());
+        iteration < end;
+        iteration++) {
+      learningRates.add(
+          learningRateSchedule.rate(
+              hyperparameters.learningRate(), iteration, hyperparameters.epochs()));
     }
     return new Round(
         Math.toIntExact(position / perEpoch + 1),

@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /** Evaluates a network, or the mean of several, on whole splits. Not thread-safe. */
 public final class SplitEvaluator {
-  private static final int BATCH = 256;
+  private static final int MAX_BATCH_SIZE = 256;
 
   /** 16 MB, which is fewer items if they are large. */
-  private static final int MAX_NUMBERS = 4 << 20;
+  private static final int MAX_BATCH_FLOATS = 4 << 20;
 
   private final List<Network> networks;
   private final TrainingListener listener;
@@ -35,44 +35,44 @@ public final class SplitEvaluator {
     this.listener = listener;
     this.stopSignal = stopSignal;
     this.timer = timer;
-    int fitting =
+    int fittingItems =
         network.hyperparameters().fineTunes()
             ? TunableEncoder.ITEMS_AT_ONCE
-            : MAX_NUMBERS / network.layout().itemShape().size();
-    this.batch = network.newBatch(Math.max(1, Math.min(BATCH, fitting)));
+            : MAX_BATCH_FLOATS / network.layout().itemShape().size();
+    this.batch = network.newBatch(Math.max(1, Math.min(MAX_BATCH_SIZE, fittingItems)));
   }
 
   /** Receives the answers, batch by batch. */
   @FunctionalInterface
   public interface OutputSink {
     /** The first item of the batch has this position in the split. */
-    void add(long first, Batch batch, float[] answers);
+    void add(long first, Batch batch, float[] outputs);
 
     default OutputSink and(OutputSink other) {
-      return (first, batch, answers) -> {
-        add(first, batch, answers);
-        other.add(first, batch, answers);
+      return (first, batch, outputs) -> {
+        add(first, batch, outputs);
+        other.add(first, batch, outputs);
       };
     }
   }
 
   /** Returns the result, or empty if the training was stopped. */
-  public Optional<EvaluationResult> evaluate(
-      SplitData split, TrainingPhase phase, OutputSink receiver) throws IOException {
+  public Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase, OutputSink sink)
+      throws IOException {
     long position = 0;
-    Evaluator results = networks.get(0).layout().target().newEvaluator();
+    Evaluator evaluator = networks.get(0).layout().target().newEvaluator();
     try (ItemStream stream = split.inOrder()) {
       while (timer.time(phase, () -> stream.next(batch))) {
         if (stopSignal.isStopRequested()) {
           return Optional.empty();
         }
-        float[] answers = timer.time(phase, () -> TrainedModel.meanOutputs(networks, batch));
-        results.add(batch, answers);
-        receiver.add(position, batch, answers);
+        float[] outputs = timer.time(phase, () -> TrainedModel.meanOutputs(networks, batch));
+        evaluator.add(batch, outputs);
+        sink.add(position, batch, outputs);
         position += batch.items();
         listener.stepDone(phase);
       }
     }
-    return Optional.of(results.result());
+    return Optional.of(evaluator.result());
   }
 }

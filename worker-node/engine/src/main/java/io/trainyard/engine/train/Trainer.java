@@ -40,8 +40,8 @@ public record Trainer(LongSupplier ticker) {
       HelperWorkers helpers)
       throws IOException {
     if (job.hyperparameters().folds() > 1) {
-      FoldTrainer learner = new FoldTrainer(job, "", ticker);
-      return trainFolds(job, listener, stop, steering, learner, FoldWorkers.local(learner));
+      FoldTrainer foldTrainer = new FoldTrainer(job, "", ticker);
+      return trainFolds(job, listener, stop, steering, foldTrainer, FoldWorkers.local(foldTrainer));
     }
     return new TrainingLoop(job, listener, stop, steering, helpers, ticker).run();
   }
@@ -55,9 +55,10 @@ public record Trainer(LongSupplier ticker) {
       TrainingListener listener,
       StopSignal stop,
       SteeringSource steering,
-      FoldTrainer learner,
+      FoldTrainer foldTrainer,
       FoldWorkers workers)
       throws IOException {
-    return new CrossValidationLoop(job, listener, stop, steering, learner, workers, ticker).run();
+    return new CrossValidationLoop(job, listener, stop, steering, foldTrainer, workers, ticker)
+        .run();
   }
 }

@@ -75,21 +75,21 @@ public record TrainingJob(
    * machine and number of threads, the final parameters are bit for bit those of an uninterrupted
    * training.
    *
-   * @param steered steering that earlier attempts applied, in any order; may include steering that
+   * @param steering steering that earlier attempts applied, in any order; may include steering that
    *     the state contains
    * @throws IllegalArgumentException if the state cannot belong to this data and batch size
    */
-  public TrainingJob resumingFrom(TrainingSnapshot state, List<AppliedSteering> steered) {
-    return with(Optional.of(state), steered);
+  public TrainingJob resumingFrom(TrainingSnapshot state, List<AppliedSteering> steering) {
+    return with(Optional.of(state), steering);
   }
 
   /**
    * The same training, with the steering that an earlier attempt applied.
    *
-   * @param steered in any order; each is applied again before its iteration
+   * @param steering in any order; each is applied again before its iteration
    */
-  public TrainingJob withRecordedSteering(List<AppliedSteering> steered) {
-    return with(resumeFrom, steered);
+  public TrainingJob withRecordedSteering(List<AppliedSteering> steering) {
+    return with(resumeFrom, steering);
   }
 
   /**
@@ -115,7 +115,7 @@ public record TrainingJob(
     return resumingFrom(other, List.of());
   }
 
-  public TrainingJob withGroups(ItemGroups known) {
+  public TrainingJob withGroups(ItemGroups newGroups) {
     return new TrainingJob(
         layout,
         hyperparameters,
@@ -124,7 +124,7 @@ public record TrainingJob(
         test,
         resumeFrom,
         recordedSteering,
-        known,
+        newGroups,
         networks);
   }
 
@@ -221,10 +221,10 @@ public record TrainingJob(
       TrainingSnapshot state, Hyperparameters hyperparameters, SplitData training) {
     EpochProgress epoch = state.progress().epoch();
     // Computed as a double, because a count from a manipulated file could overflow.
-    double learned =
+    double expectedItems =
         Math.min(
             (double) epoch.iterations() * hyperparameters.batchSize(), (double) training.items());
-    if (epoch.items() != learned) {
+    if (epoch.items() != expectedItems) {
       throw new IllegalArgumentException(
           epoch.items()
               + " items after "

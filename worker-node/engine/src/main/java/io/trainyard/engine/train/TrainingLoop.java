@@ -27,10 +27,10 @@ public final class TrainingLoop implements RunningTraining {
   private final SuspensionTimer stopSignal;
   private final PhaseTimer timer;
   private final Network network;
-  private final ProgressTracker tally;
+  private final ProgressTracker tracker;
   private final RoundSchedule schedule;
-  private final BatchTrainer learner;
-  private final RoundTrainer rounds;
+  private final BatchTrainer batchTrainer;
+  private final RoundTrainer roundTrainer;
   private final SplitEvaluator splitEvaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
@@ -61,15 +61,15 @@ public final class TrainingLoop implements RunningTraining {
     if (!network.isFast()) {
       listener.slowLayersUsed();
     }
-    this.learner = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
-    this.rounds = new RoundTrainer(network, learner, helpers, timer, ticker);
+    this.batchTrainer = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
+    this.roundTrainer = new RoundTrainer(network, batchTrainer, helpers, timer, ticker);
     this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.previousSeconds = from.seconds();
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
-    this.tally = new ProgressTracker(job, earlyStopping, curve, listener, steering);
-    this.schedule = new RoundSchedule(job, tally, helpers, network);
-    this.divergence = new DivergenceMonitor(job, network, tally, earlyStopping);
+    this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
+    this.schedule = new RoundSchedule(job, tracker, helpers, network);
+    this.divergence = new DivergenceMonitor(job, network, tracker, earlyStopping);
   }
 
   private void restore(NetworkState state) {
@@ -79,12 +79,12 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingProgress progress() {
-    return tally.progress(epochWatch.seconds(), learningSeconds(), schedule.workerChanges());
+    return tracker.progress(epochWatch.seconds(), trainingSeconds(), schedule.workerChanges());
   }
 
   @Override
   public Hyperparameters hyperparameters() {
-    return tally.hyperparameters();
+    return tracker.hyperparameters();
   }
 
   @Override
@@ -97,8 +97,8 @@ public final class TrainingLoop implements RunningTraining {
     network.release();
   }
 
-  public ExplosionDetector explosion() {
-    return divergence.explosion();
+  public ExplosionDetector explosionDetector() {
+    return divergence.explosionDetector();
   }
 
   public Network network() {
@@ -131,7 +131,7 @@ public final class TrainingLoop implements RunningTraining {
           from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
       TrainingOutcome outcome =
           before == null
-              ? (validateStart() ? epochs.run() : new TrainingOutcome.Stopped(this))
+              ? (validateInitialNetwork() ? epochs.run() : new TrainingOutcome.Stopped(this))
               : TrainingOutcome.Diverged.again(
                   before,
                   hyperparameters().learningRate(),
@@ -146,7 +146,7 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   /** Makes a continued network the best one so far. Returns false if the training was stopped. */
-  private boolean validateStart() throws IOException {
+  private boolean validateInitialNetwork() throws IOException {
     Optional<Integer> epoch = job.epochToBeat();
     if (epoch.isEmpty()) {
       return true;
@@ -166,26 +166,26 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private TrainingOutcome runEpochs() throws IOException {
-    while (tally.hasNextEpoch()) {
+    while (tracker.hasNextEpoch()) {
       Optional<TrainingOutcome> outcome = runEpoch();
       if (outcome.isPresent()) {
         return outcome.get();
       }
     }
-    tally.reportIfStoppedEarly(job.layout().target().metric());
+    tracker.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = earlyStopping.bestParameters();
     boolean isLast =
-        earlyStopping.kept().filter(epoch -> epoch.epoch() < tally.epochsDone()).isEmpty();
+        earlyStopping.modelEpoch().filter(epoch -> epoch.epoch() < tracker.epochsDone()).isEmpty();
     if (best == null || isLast) {
       schedule.end(network.liveState().parameters());
       return test();
     }
     schedule.end(best);
-    return testInsteadOfLast(best);
+    return testBestEpoch(best);
   }
 
   /** Leaves the tested parameters in the network, with the last moments and counts. */
-  private TrainingOutcome testInsteadOfLast(FloatArray parameters) throws IOException {
+  private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
     listener.beforeBestEpochRestored(this);
     lastValidated = null;
     FloatArray last = network.copyParameters();
@@ -228,8 +228,8 @@ public final class TrainingLoop implements RunningTraining {
         end.iteration(),
         end.lastLoss(),
         end.validation(),
-        earlyStopping.kept(),
-        earlyStopping.kept().map(BestEpoch::epoch).orElse(end.epochsDone()),
+        earlyStopping.modelEpoch(),
+        earlyStopping.modelEpoch().map(BestEpoch::epoch).orElse(end.epochsDone()),
         test.get(),
         end.itemsPerSecond(),
         hyperparameters(),
@@ -245,7 +245,8 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private SplitEvaluator.OutputSink validationReceiver() {
-    lastValidated = tally.epochsDone() + 1 < hyperparameters().epochs() ? null : new ArrayList<>();
+    lastValidated =
+        tracker.epochsDone() + 1 < hyperparameters().epochs() ? null : new ArrayList<>();
     return lastValidated == null
         ? listener::validationBatchDone
         : heldOutSample()
@@ -255,10 +256,10 @@ public final class TrainingLoop implements RunningTraining {
 
   /** Returns an outcome only if the training ended within the epoch. */
   private Optional<TrainingOutcome> runEpoch() throws IOException {
-    if (tally.iterationsLeftInEpoch() > 0) {
+    if (tracker.iterationsLeftInEpoch() > 0) {
       Optional<TrainingOutcome> outcome = trainEpoch();
       if (outcome.isPresent()) {
-        tally.completeCurve();
+        tracker.completeCurve();
         return outcome;
       }
     }
@@ -269,7 +270,9 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> validate() throws IOException {
     Optional<EvaluationResult> result = Optional.empty();
     if (job.validation().items() > 0) {
-      schedule.duringValidation(Math.round(validationSeconds * 1e9)).ifPresent(rounds::startAhead);
+      schedule
+          .planDuringValidation(Math.round(validationSeconds * 1e9))
+          .ifPresent(roundTrainer::startAhead);
       listener.phaseStarted(TrainingPhase.VALIDATE);
       double before = timer.seconds(TrainingPhase.VALIDATE);
       result =
@@ -291,7 +294,7 @@ public final class TrainingLoop implements RunningTraining {
     double seconds = epochWatch.seconds();
     network.epochDone();
     epochWatch.reset();
-    tally.endEpoch(result, seconds);
+    tracker.endEpoch(result, seconds);
     divergence.updateFallback(result);
     listener.checkpointPossible(this, true);
   }
@@ -299,13 +302,13 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> trainEpoch() throws IOException {
     listener.phaseStarted(TrainingPhase.TRAIN);
     epochWatch.start();
-    try (learner;
-        rounds) {
-      if (!skipLearned()) {
+    try (batchTrainer;
+        roundTrainer) {
+      if (!skipTrainedItems()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       curve.startAt(epochWatch.seconds());
-      while (tally.iterationsLeftInEpoch() > 0) {
+      while (tracker.iterationsLeftInEpoch() > 0) {
         if (isStopped()) {
           return Optional.of(new TrainingOutcome.Stopped(this));
         }
@@ -324,16 +327,16 @@ public final class TrainingLoop implements RunningTraining {
   /** Returns an outcome only if the training ended within the round. */
   private Optional<TrainingOutcome> trainRound() throws IOException {
     Round round = schedule.next();
-    Optional<List<BatchMetrics>> learned =
-        rounds.train(round, schedule.following(round), this::isStoppedWithinRound);
-    if (learned.isEmpty()) {
+    Optional<List<BatchMetrics>> trained =
+        roundTrainer.train(round, schedule.following(round), this::isStoppedWithinRound);
+    if (trained.isEmpty()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
-    curve.roundEnded(learned.get(), epochWatch.seconds());
-    for (BatchMetrics batch : learned.get()) {
+    curve.roundEnded(trained.get(), epochWatch.seconds());
+    for (BatchMetrics batch : trained.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {
-        tally.count(batch);
+        tracker.addBatch(batch);
         diverged = divergence.checkCountedBatch();
       }
       if (diverged.isPresent()) {
@@ -359,7 +362,7 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private void applySteering() {
-    for (AppliedSteering steering : tally.applySteering()) {
+    for (AppliedSteering steering : tracker.applySteering()) {
       if (steering.key() == SteerableHyperparameter.LEARNING_RATE) {
         divergence.beforeNewLearningRate();
         network.setLearningRate(steering.value());
@@ -372,11 +375,11 @@ public final class TrainingLoop implements RunningTraining {
    *
    * @return false if the training was stopped
    */
-  private boolean skipLearned() throws IOException {
-    return learner
+  private boolean skipTrainedItems() throws IOException {
+    return batchTrainer
         .seek(
-            tally.epochsDone() + 1,
-            tally.epoch().items(),
+            tracker.epochsDone() + 1,
+            tracker.epoch().items(),
             () -> {
               listener.stepDone(TrainingPhase.LOAD);
               return isStopped();
@@ -384,7 +387,7 @@ public final class TrainingLoop implements RunningTraining {
         .isPresent();
   }
 
-  private double learningSeconds() {
+  private double trainingSeconds() {
     return previousSeconds + timer.seconds(TrainingPhase.TRAIN) + timer.seconds(TrainingPhase.LOAD);
   }
 }

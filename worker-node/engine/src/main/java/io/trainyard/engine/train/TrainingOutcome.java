@@ -71,7 +71,7 @@ public sealed interface TrainingOutcome {
         List<BlendedTrees> added,
         Optional<EvaluationResult> validated,
         EvaluationResult tested,
-        List<HeldOutPrediction> answers,
+        List<HeldOutPrediction> newHeldOut,
         double seconds) {
       PhaseTimes times = phaseTimes;
       return new Finished(
@@ -80,7 +80,7 @@ public sealed interface TrainingOutcome {
           iteration,
           trainLoss,
           validated,
-          best.flatMap(was -> validated.map(now -> BestEpoch.of(was.epoch(), now))),
+          best.flatMap(old -> validated.map(now -> BestEpoch.of(old.epoch(), now))),
           newestEpoch,
           tested,
           itemsPerSecond,
@@ -88,7 +88,7 @@ public sealed interface TrainingOutcome {
           workers,
           new PhaseTimes(
               times.load(), times.train() + seconds, times.validate(), times.test(), times.save()),
-          answers,
+          newHeldOut,
           added);
     }
 

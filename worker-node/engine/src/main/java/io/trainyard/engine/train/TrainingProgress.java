@@ -127,18 +127,18 @@ public record TrainingProgress(
    * best epoch, and completes an incomplete one.
    */
   public TrainingProgress forNewTraining() {
-    boolean within = epoch.iterations() > 0;
+    boolean withinEpoch = epoch.iterations() > 0;
     return new TrainingProgress(
         epochsDone,
         iteration,
         epoch,
-        within ? lastLoss : 0,
-        within ? items : 0,
-        within ? seconds : 0,
-        within ? validation : Optional.empty(),
+        withinEpoch ? lastLoss : 0,
+        withinEpoch ? items : 0,
+        withinEpoch ? seconds : 0,
+        withinEpoch ? validation : Optional.empty(),
         best,
         List.of(),
-        within ? workers : List.of(),
+        withinEpoch ? workers : List.of(),
         null,
         null,
         null);

@@ -56,14 +56,14 @@ public record TrainingSnapshot(
   }
 
   public static TrainingSnapshot of(
-      FloatArray parameters, FloatArray updater, TrainingProgress progress) {
+      FloatArray parameters, FloatArray optimizerState, TrainingProgress progress) {
     int iteration = Math.toIntExact(progress.iteration());
     return new TrainingSnapshot(
-        new NetworkState(parameters, updater, iteration, progress.epochsDone()), progress);
+        new NetworkState(parameters, optimizerState, iteration, progress.epochsDone()), progress);
   }
 
-  public TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds ofFolds) {
-    return new TrainingSnapshot(network, progress, best, ofFolds);
+  public TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds newFolds) {
+    return new TrainingSnapshot(network, progress, best, newFolds);
   }
 
   /**

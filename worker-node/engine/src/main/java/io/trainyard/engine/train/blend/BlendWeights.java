@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
  * @param stage which of the counts of boosted trees that {@link MemberPredictions} has
  */
 record BlendWeights(int stage, float boosted, float forest) {
-  private static final int STEPS = 12;
+  private static final int GRID_STEPS = 12;
 
   /**
    * Unequal weights are charged as much as so many items with the whole error, so that a few
    * hundred items move them only if one member is clearly better.
    */
-  private static final double CAUTION = 40;
+  private static final double PENALTY_ITEMS = 40;
 
   /**
    * Without items, all trees are kept, and the weights are equal.
@@ -32,39 +32,40 @@ record BlendWeights(int stage, float boosted, float forest) {
    * @param balanced whether the errors of all classes count the same
    */
   static BlendWeights of(List<MemberPredictions> items, Target target, boolean balanced) {
-    double[] counts = weightsOf(items, balanced);
+    double[] itemWeights = itemWeights(items, balanced);
     int last = MemberPredictions.STAGES - 1;
     int stage =
         IntStream.rangeClosed(0, last)
             .mapToObj(back -> new BlendWeights(last - back, 1, 0))
             .min(
                 Comparator.comparingDouble(
-                    alone -> alone.errorsAtStage(items, target, counts).applyAsDouble(alone)))
+                    alone -> alone.errorsAtStage(items, target, itemWeights).applyAsDouble(alone)))
             .orElseThrow()
             .stage;
     BlendWeights equal = new BlendWeights(stage, 1f / 3, 1f / 3);
-    ToDoubleFunction<BlendWeights> error = equal.errorsAtStage(items, target, counts);
+    ToDoubleFunction<BlendWeights> error = equal.errorsAtStage(items, target, itemWeights);
     // Kish's effective number of items, which a rare class keeps small.
-    double effective =
-        Math.pow(DoubleStream.of(counts).sum(), 2)
-            / DoubleStream.of(counts).map(count -> count * count).sum();
-    double price = items.isEmpty() ? 1 : CAUTION * error.applyAsDouble(equal) / effective;
-    return IntStream.rangeClosed(0, STEPS)
+    double effectiveItems =
+        Math.pow(DoubleStream.of(itemWeights).sum(), 2)
+            / DoubleStream.of(itemWeights).map(count -> count * count).sum();
+    double penalty =
+        items.isEmpty() ? 1 : PENALTY_ITEMS * error.applyAsDouble(equal) / effectiveItems;
+    return IntStream.rangeClosed(0, GRID_STEPS)
         .boxed()
         .flatMap(
             boosted ->
-                IntStream.rangeClosed(0, STEPS - boosted)
+                IntStream.rangeClosed(0, GRID_STEPS - boosted)
                     .mapToObj(
                         forest ->
                             new BlendWeights(
-                                stage, (float) boosted / STEPS, (float) forest / STEPS)))
+                                stage, (float) boosted / GRID_STEPS, (float) forest / GRID_STEPS)))
         .min(
             Comparator.comparingDouble(
-                choice -> error.applyAsDouble(choice) + price * choice.inequality()))
+                choice -> error.applyAsDouble(choice) + penalty * choice.inequality()))
         .orElseThrow();
   }
 
-  private static double[] weightsOf(List<MemberPredictions> items, boolean balanced) {
+  private static double[] itemWeights(List<MemberPredictions> items, boolean balanced) {
     Function<MemberPredictions, Double> label = item -> balanced ? item.ofNetwork().label()[0] : 0;
     Map<Double, Long> sizes =
         items.stream().collect(Collectors.groupingBy(label, Collectors.counting()));
@@ -80,22 +81,22 @@ record BlendWeights(int stage, float boosted, float forest) {
 
   /** The error of any weights, with as many boosted trees as this choice has. */
   private ToDoubleFunction<BlendWeights> errorsAtStage(
-      List<MemberPredictions> items, Target target, double[] counts) {
+      List<MemberPredictions> items, Target target, double[] itemWeights) {
     TweedieDeviance deviance = target.deviance().orElse(null);
     if (deviance != null) {
       return choice ->
           items.stream()
-              .mapToDouble(item -> deviance.loss(item.mixed(choice).answer()[0], item.wanted()[0]))
+              .mapToDouble(item -> deviance.loss(item.mixed(choice).answer()[0], item.target()[0]))
               .sum();
     }
-    double[][] products = products(items, counts);
+    double[][] products = products(items, itemWeights);
     return choice -> choice.error(products);
   }
 
   /** The sums of the products of two members' errors. */
-  private double[][] products(List<MemberPredictions> items, double[] counts) {
+  private double[][] products(List<MemberPredictions> items, double[] itemWeights) {
     double[][] products = new double[3][3];
-    for (int at = 0; at < counts.length; at++) {
+    for (int at = 0; at < itemWeights.length; at++) {
       MemberPredictions item = items.get(at);
       List<float[]> members = item.at(stage);
       for (int pair = 0; pair < 9; pair++) {
@@ -103,7 +104,7 @@ record BlendWeights(int stage, float boosted, float forest) {
         float[] other = members.get(pair % 3);
         for (int i = 0; i < one.length; i++) {
           products[pair / 3][pair % 3] +=
-              (one[i] - item.wanted()[i]) * (other[i] - item.wanted()[i]) * counts[at];
+              (one[i] - item.target()[i]) * (other[i] - item.target()[i]) * itemWeights[at];
         }
       }
     }

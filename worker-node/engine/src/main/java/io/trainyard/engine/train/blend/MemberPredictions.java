@@ -8,12 +8,12 @@ import java.util.stream.IntStream;
 /**
  * How a network and its trees answer an item that none of them has learned.
  *
- * @param wanted the right answer
+ * @param target the right answer
  * @param boosted for each of the {@link #counts}, as far as they are needed
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
 record MemberPredictions(
-    HeldOutPrediction ofNetwork, float[] wanted, float[][] boosted, float[] forest) {
+    HeldOutPrediction ofNetwork, float[] target, float[][] boosted, float[] forest) {
   static final int STAGES = 7;
 
   /** From one stage to the next. */
@@ -34,7 +34,7 @@ record MemberPredictions(
   HeldOutPrediction mixed(BlendWeights choice) {
     List<float[]> members = at(choice.stage());
     float[] weights = choice.weights();
-    float[] mean = new float[wanted.length];
+    float[] mean = new float[target.length];
     for (int member = 0; member < weights.length; member++) {
       for (int i = 0; i < mean.length; i++) {
         mean[i] += weights[member] * members.get(member)[i];

@@ -12,8 +12,8 @@ import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.trees.BlendedTrees;
-import io.trainyard.engine.trees.TreeKind;
 import io.trainyard.engine.trees.TreeEnsemble;
+import io.trainyard.engine.trees.TreeKind;
 import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -41,44 +41,48 @@ public record TreeBlend(
     TrainingOutcome.Finished networks,
     Map<TreeTrainer.Job, TreeEnsemble> grown,
     Runnable step) {
-  private static final int BATCH = 256;
+  private static final int BATCH_SIZE = 256;
 
   /** The items that one thread answers at a time. */
-  private static final int PIECE = 64;
+  private static final int ITEMS_PER_TASK = 64;
 
   /** Takes the seconds in which the trees grew. */
   public TrainingOutcome.Finished finish(double seconds) throws IOException {
-    List<MemberPredictions> unlearned = new ArrayList<>();
+    List<MemberPredictions> heldOutItems = new ArrayList<>();
     for (Split split : Split.values()) {
       if (!job.isUnseenByAllNetworks(split)) {
-        unlearned.addAll(answerAgain(split));
+        heldOutItems.addAll(predictWithTrees(split));
       }
     }
-    List<BlendWeights> choices =
-        ComputeThreads.shared().map(folds(), fold -> choice(fold, unlearned));
+    List<BlendWeights> weights =
+        ComputeThreads.shared().map(folds(), fold -> chooseWeights(fold, heldOutItems));
     List<HeldOutPrediction> pooled =
-        unlearned.stream().map(item -> item.mixed(choices.get(item.ofNetwork().fold()))).toList();
+        heldOutItems.stream()
+            .map(item -> item.mixed(weights.get(item.ofNetwork().fold())))
+            .toList();
     List<HeldOutPrediction> all = new ArrayList<>();
     EvaluationResult test =
-        job.trainsOnTestSplit() ? job.testOfFolds(pooled) : testApart(choices, all);
+        job.trainsOnTestSplit() ? job.testOfFolds(pooled) : testEnsemble(weights, all);
     all.addAll(pooled);
     return networks.withTrees(
-        IntStream.range(0, folds()).mapToObj(fold -> chosen(fold, choices.get(fold))).toList(),
+        IntStream.range(0, folds())
+            .mapToObj(fold -> weightedTrees(fold, weights.get(fold)))
+            .toList(),
         pooled.isEmpty() ? Optional.empty() : Optional.of(target().evaluate(pooled)),
         test,
         all,
         seconds);
   }
 
-  private List<MemberPredictions> answerAgain(Split split) throws IOException {
+  private List<MemberPredictions> predictWithTrees(Split split) throws IOException {
     Map<Long, HeldOutPrediction> held = heldOut(split);
-    List<MemberPredictions> answers = new ArrayList<>();
+    List<MemberPredictions> predictions = new ArrayList<>();
     if (!held.isEmpty()) {
-      scan(
+      forEachBatch(
           split,
           (first, batch) ->
-              answers.addAll(
-                  of(
+              predictions.addAll(
+                  addTreePredictions(
                       LongStream.range(first, first + batch.items())
                           .mapToObj(held::get)
                           .filter(Objects::nonNull)
@@ -87,39 +91,42 @@ public record TreeBlend(
                       batch,
                       fold -> MemberPredictions.STAGES - 1)));
     }
-    return answers;
+    return predictions;
   }
 
   /** Adds the answers for those items to a list that the networks have kept theirs for. */
-  private EvaluationResult testApart(List<BlendWeights> choices, List<HeldOutPrediction> kept)
+  private EvaluationResult testEnsemble(List<BlendWeights> weights, List<HeldOutPrediction> kept)
       throws IOException {
     Map<Long, HeldOutPrediction> sampled = heldOut(Split.TEST);
     Evaluator evaluator = target().newEvaluator();
-    scan(
+    forEachBatch(
         Split.TEST,
         (first, batch) -> {
-          List<HeldOutPrediction> answers = ofAllFolds(choices, first, batch);
+          List<HeldOutPrediction> predictions = predictAllFolds(weights, first, batch);
           FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputs());
-          answers.forEach(answer -> flat.put(answer.answer()));
+          predictions.forEach(answer -> flat.put(answer.answer()));
           evaluator.add(batch, flat.array());
-          answers.stream().filter(answer -> sampled.containsKey(answer.index())).forEach(kept::add);
+          predictions.stream()
+              .filter(answer -> sampled.containsKey(answer.index()))
+              .forEach(kept::add);
         });
     return evaluator.result();
   }
 
-  private List<HeldOutPrediction> ofAllFolds(List<BlendWeights> choices, long first, Batch batch)
-      throws IOException {
+  private List<HeldOutPrediction> predictAllFolds(
+      List<BlendWeights> weights, long first, Batch batch) throws IOException {
     int outputs = target().outputs();
     List<HeldOutPrediction> ofNetworks = new ArrayList<>();
     for (int fold = 0; fold < folds(); fold++) {
       float[] all = networks.networks().get(fold).predict(batch);
       for (int item = 0; item < batch.items(); item++) {
         float[] own = Arrays.copyOfRange(all, item * outputs, (item + 1) * outputs);
-        ofNetworks.add(new HeldOutPrediction(Split.TEST, first + item, batch.labelOf(item), own, fold));
+        ofNetworks.add(
+            new HeldOutPrediction(Split.TEST, first + item, batch.labelOf(item), own, fold));
       }
     }
-    return of(ofNetworks, first, batch, fold -> choices.get(fold).stage()).stream()
-        .map(item -> item.mixed(choices.get(item.ofNetwork().fold())))
+    return addTreePredictions(ofNetworks, first, batch, fold -> weights.get(fold).stage()).stream()
+        .map(item -> item.mixed(weights.get(item.ofNetwork().fold())))
         .collect(Collectors.groupingBy(HeldOutPrediction::index, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
@@ -127,46 +134,47 @@ public record TreeBlend(
         .toList();
   }
 
-  private BlendWeights choice(int fold, List<MemberPredictions> unlearned) {
+  private BlendWeights chooseWeights(int fold, List<MemberPredictions> heldOutItems) {
     boolean single = folds() == 1;
     return BlendWeights.of(
-        unlearned.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
+        heldOutItems.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
         target(),
         ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
   }
 
-  private BlendedTrees chosen(int fold, BlendWeights choice) {
+  private BlendedTrees weightedTrees(int fold, BlendWeights foldWeights) {
     TreeEnsemble boosted = trees(fold, TreeKind.BOOSTED);
     TreeEnsemble forest = trees(fold, TreeKind.FOREST);
     return new BlendedTrees(
         Map.of(
             TreeKind.BOOSTED,
-            boosted.first(MemberPredictions.counts(boosted)[choice.stage()], choice.boosted()),
+            boosted.first(
+                MemberPredictions.counts(boosted)[foldWeights.stage()], foldWeights.boosted()),
             TreeKind.FOREST,
-            forest.first(forest.count(), choice.forest())));
+            forest.first(forest.count(), foldWeights.forest())));
   }
 
   /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
-  private List<MemberPredictions> of(
+  private List<MemberPredictions> addTreePredictions(
       List<HeldOutPrediction> held, long first, Batch batch, IntUnaryOperator lastStage)
       throws IOException {
     Map<Long, List<HeldOutPrediction>> byPiece =
         held.stream()
             .collect(
                 Collectors.groupingBy(
-                    answer -> (answer.index() - first) / PIECE * folds() + answer.fold(),
+                    answer -> (answer.index() - first) / ITEMS_PER_TASK * folds() + answer.fold(),
                     TreeMap::new,
                     Collectors.toList()));
     List<List<HeldOutPrediction>> pieces = List.copyOf(byPiece.values());
     return ComputeThreads.shared()
-        .map(pieces.size(), i -> ofOneFold(pieces.get(i), first, batch, lastStage))
+        .map(pieces.size(), i -> predictFold(pieces.get(i), first, batch, lastStage))
         .stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparingLong(item -> item.ofNetwork().index()))
         .toList();
   }
 
-  private List<MemberPredictions> ofOneFold(
+  private List<MemberPredictions> predictFold(
       List<HeldOutPrediction> held, long first, Batch batch, IntUnaryOperator lastStage) {
     int fold = held.get(0).fold();
     int size = job.layout().itemShape().size();
@@ -190,12 +198,12 @@ public record TreeBlend(
 
   /** Receives a batch, whose first item has this position in the split. */
   @FunctionalInterface
-  private interface Batches {
+  private interface BatchConsumer {
     void accept(long first, Batch batch) throws IOException;
   }
 
-  private void scan(Split split, Batches receiver) throws IOException {
-    Batch batch = networks.network().newBatch(BATCH);
+  private void forEachBatch(Split split, BatchConsumer receiver) throws IOException {
+    Batch batch = networks.network().newBatch(BATCH_SIZE);
     try (ItemStream stream = job.split(split).inOrder()) {
       for (long first = 0; stream.next(batch); first += batch.items()) {
         receiver.accept(first, batch);

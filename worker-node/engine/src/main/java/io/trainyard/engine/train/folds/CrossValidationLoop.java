@@ -42,14 +42,14 @@ public final class CrossValidationLoop implements RunningTraining {
   private final TrainingJob job;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
-  private final FoldTrainer learner;
+  private final FoldTrainer trainer;
   private final FoldQueue queue;
   private final LossCurve curve;
   private final EarlyStoppingMonitor earlyStopping;
-  private final ProgressTracker tally;
+  private final ProgressTracker tracker;
   private final WorkerCounts workers;
   private final FallbackFolds fallback;
-  private final Stopwatch watch;
+  private final Stopwatch stopwatch;
   private final PhaseTimer timer;
   private List<FoldState> folds = List.of();
   private Set<String> lastWorkers = Set.of();
@@ -60,21 +60,21 @@ public final class CrossValidationLoop implements RunningTraining {
       TrainingListener listener,
       StopSignal stop,
       SteeringSource steering,
-      FoldTrainer learner,
+      FoldTrainer trainer,
       FoldWorkers others,
       LongSupplier ticker) {
     TrainingProgress from = job.startProgress();
     this.job = job;
     this.listener = listener;
     this.stopSignal = new SuspensionTimer(stop, ticker);
-    this.learner = learner;
-    this.queue = new FoldQueue(learner, others);
-    this.curve = new LossCurve(learner.plan().items(), learner.plan().batchSize());
+    this.trainer = trainer;
+    this.queue = new FoldQueue(trainer, others);
+    this.curve = new LossCurve(trainer.plan().items(), trainer.plan().batchSize());
     this.earlyStopping = new EarlyStoppingMonitor(job, null);
-    this.tally = new ProgressTracker(job, earlyStopping, curve, listener, steering);
+    this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.workers = new WorkerCounts(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
-    this.watch = new Stopwatch(ticker, 0);
+    this.stopwatch = new Stopwatch(ticker, 0);
     this.timer = new PhaseTimer(ticker);
     this.epochSeconds = from.epoch().seconds();
   }
@@ -82,12 +82,12 @@ public final class CrossValidationLoop implements RunningTraining {
   @Override
   public TrainingProgress progress() {
     double seconds = job.startProgress().seconds() + timer.seconds(TrainingPhase.TRAIN);
-    return tally.progress(epochSeconds, seconds, workers.changes());
+    return tracker.progress(epochSeconds, seconds, workers.changes());
   }
 
   @Override
   public Hyperparameters hyperparameters() {
-    return tally.hyperparameters();
+    return tracker.hyperparameters();
   }
 
   @Override
@@ -108,20 +108,20 @@ public final class CrossValidationLoop implements RunningTraining {
     }
     job.resumeFrom().ifPresent(this::restore);
     listener.phaseStarted(TrainingPhase.TRAIN);
-    while (tally.hasNextEpoch()) {
+    while (tracker.hasNextEpoch()) {
       Optional<TrainingOutcome> outcome = trainSegment();
       if (outcome.isPresent()) {
-        tally.completeCurve();
+        tracker.completeCurve();
         return outcome.get();
       }
     }
     queue.end();
-    tally.reportIfStoppedEarly(job.layout().target().metric());
+    tracker.reportIfStoppedEarly(job.layout().target().metric());
     return test();
   }
 
   private void restore(TrainingSnapshot state) {
-    folds = FoldState.split(state, learner);
+    folds = FoldState.split(state, trainer);
     state.network().release();
     fallback.offer(folds, progress());
   }
@@ -131,15 +131,15 @@ public final class CrossValidationLoop implements RunningTraining {
     if (isStopped()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
-    var unused = tally.applySteering();
-    FoldJob.Segment segment = segmentFrom(tally.position(), tally.iterationsUntilSteering());
-    boolean wasSlow = learner.hasUsedSlowLayers();
-    watch.reset();
-    watch.start();
+    var unused = tracker.applySteering();
+    FoldJob.Segment segment = segmentFrom(tracker.position(), tracker.iterationsUntilSteering());
+    boolean wasSlow = trainer.hasUsedSlowLayers();
+    stopwatch.reset();
+    stopwatch.start();
     Optional<List<FoldResult>> results =
         queue.finish(folds, segment, likelyAfter(segment), this::isStopped);
-    watch.stop();
-    if (!wasSlow && learner.hasUsedSlowLayers()) {
+    stopwatch.stop();
+    if (!wasSlow && trainer.hasUsedSlowLayers()) {
       listener.slowLayersUsed();
     }
     return results.isEmpty()
@@ -150,24 +150,25 @@ public final class CrossValidationLoop implements RunningTraining {
   private boolean isStopped() {
     listener.stepDone(TrainingPhase.TRAIN);
     boolean stopRequested = stopSignal.isStopRequested();
-    watch.exclude(stopSignal.blockedNanos());
+    stopwatch.exclude(stopSignal.blockedNanos());
     return stopRequested;
   }
 
   /** A segment ends where the training could stop early, so that it never goes too far. */
-  private FoldJob.Segment segmentFrom(long from, long mostIterations) {
+  private FoldJob.Segment segmentFrom(long from, long maxIterations) {
     Hyperparameters now = hyperparameters();
     long last =
-        Math.min(now.epochs(), earlyStopping.earliestStop(tally.epochsDone()).orElse(now.epochs()));
-    long iterations = Math.min(mostIterations, learner.plan().end(from, last) - from);
+        Math.min(
+            now.epochs(), earlyStopping.earliestStop(tracker.epochsDone()).orElse(now.epochs()));
+    long iterations = Math.min(maxIterations, trainer.plan().end(from, last) - from);
     return new FoldJob.Segment(from, from + iterations, now.epochs(), now.learningRate());
   }
 
   private FoldJob.@Nullable Segment likelyAfter(FoldJob.Segment segment) {
     FoldJob.Segment next = segmentFrom(segment.to(), Long.MAX_VALUE);
-    boolean predictable = earlyStopping.earliestStop(tally.epochsDone()).isEmpty();
-    boolean fits = learner.folds().size() * job.layout().parameterCount() <= MAX_PARAMETERS_AHEAD;
-    boolean ends = segment.to() == segment.epochs() * learner.plan().iterationsPerEpoch();
+    boolean predictable = earlyStopping.earliestStop(tracker.epochsDone()).isEmpty();
+    boolean fits = trainer.folds().size() * job.layout().parameterCount() <= MAX_PARAMETERS_AHEAD;
+    boolean ends = segment.to() == segment.epochs() * trainer.plan().iterationsPerEpoch();
     return predictable && fits && !ends ? next : null;
   }
 
@@ -180,14 +181,14 @@ public final class CrossValidationLoop implements RunningTraining {
     if (diverged.isPresent()) {
       return Optional.of(
           diverged(
-              tally.iteration() + Math.max(1, diverged.get().steps().size()),
+              tracker.iteration() + Math.max(1, diverged.get().steps().size()),
               Double.parseDouble(Objects.requireNonNull(diverged.get().divergedLoss()))));
     }
     folds = results.stream().map(result -> Objects.requireNonNull(result.end())).toList();
     countWorkers(reports);
-    count(new FoldMeans(learner, segment, reports), watch.seconds());
+    count(new FoldMeans(trainer, segment, reports), stopwatch.seconds());
     fallback.offer(folds, progress());
-    listener.checkpointPossible(this, tally.epoch().iterations() == 0);
+    listener.checkpointPossible(this, tracker.epoch().iterations() == 0);
     return Optional.empty();
   }
 
@@ -195,7 +196,7 @@ public final class CrossValidationLoop implements RunningTraining {
   private void countWorkers(List<FoldResult.Report> reports) {
     Set<String> now = reports.stream().map(FoldResult.Report::worker).collect(Collectors.toSet());
     workers.note(
-        tally.iteration(),
+        tracker.iteration(),
         (int) Stream.concat(now.stream(), lastWorkers.stream()).distinct().count());
     lastWorkers = now;
   }
@@ -209,31 +210,34 @@ public final class CrossValidationLoop implements RunningTraining {
     curve.roundEnded(batches, seconds);
     int epochs = 0;
     for (BatchMetrics batch : batches) {
-      tally.count(batch);
+      tracker.addBatch(batch);
       epochSeconds += seconds / batches.size();
-      if (tally.iterationsLeftInEpoch() == 0) {
-        tally.endEpoch(Optional.of(means.validation(epochs++)), epochSeconds);
+      if (tracker.iterationsLeftInEpoch() == 0) {
+        tracker.endEpoch(Optional.of(means.validation(epochs++)), epochSeconds);
         epochSeconds = 0;
       }
     }
   }
 
   private TrainingOutcome test() throws IOException {
-    FoldEnsemble model = new FoldEnsemble(job, learner.folds(), folds);
-    if (model.bestEpoch().filter(best -> best < tally.epochsDone()).isPresent()) {
+    FoldEnsemble model = new FoldEnsemble(job, trainer.folds(), folds);
+    if (model.bestEpoch().filter(best -> best < tracker.epochsDone()).isPresent()) {
       listener.beforeBestEpochRestored(this);
     }
     listener.phaseStarted(TrainingPhase.TEST);
     Optional<TrainingOutcome.Finished> finished = model.test(this, listener, stopSignal, timer);
     if (finished.isPresent() && finished.get().test().hasDiverged()) {
       finished.get().release();
-      return diverged(tally.iteration(), finished.get().test().loss());
+      return diverged(tracker.iteration(), finished.get().test().loss());
     }
     return finished.isPresent() ? finished.get() : new TrainingOutcome.Stopped(this);
   }
 
-  private TrainingOutcome diverged(long at, double loss) {
+  private TrainingOutcome diverged(long iteration, double loss) {
     return new TrainingOutcome.Diverged(
-        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(tally, at, loss));
+        iteration,
+        loss,
+        hyperparameters().learningRate(),
+        fallback.afterDivergence(tracker, iteration, loss));
   }
 }

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * validation score, or the latest ones while no segment has a score. Not thread-safe.
  */
 final class FallbackFolds {
-  private final double guessingLoss;
+  private final double baselineLoss;
   private List<FloatArray> parameters = List.of();
   private @Nullable Score score;
   private long iteration;
-  private int moments;
+  private int optimizerStateSize;
 
   FallbackFolds(TrainingJob job) {
-    this.guessingLoss = job.layout().target().guessingLoss();
+    this.baselineLoss = job.layout().target().guessingLoss();
   }
 
   void offer(List<FoldState> folds, TrainingProgress run) {
@@ -34,23 +34,24 @@ final class FallbackFolds {
     double loss = validation.map(EvaluationResult::loss).orElse(run.epoch().meanLoss());
     Score now = validation.map(EvaluationResult::score).orElse(null);
     boolean better = score == null || (now != null && now.isBetterThan(score));
-    if (better && !ExplosionDetector.isFarAbove(guessingLoss, loss)) {
+    if (better && !ExplosionDetector.isFarAbove(baselineLoss, loss)) {
       parameters = folds.stream().map(FoldState::modelParameters).toList();
-      moments = folds.stream().mapToInt(fold -> fold.optimizerState().length()).sum();
+      optimizerStateSize = folds.stream().mapToInt(fold -> fold.optimizerState().length()).sum();
       score = now;
       iteration = run.iteration();
     }
   }
 
   /** A copy without the optimizer's moments, which would need twice the memory. */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(ProgressTracker tally, long at, double loss) {
+  Optional<TrainingOutcome.KeptNetwork> afterDivergence(
+      ProgressTracker tracker, long divergedIteration, double loss) {
     if (parameters.isEmpty()) {
       return Optional.empty();
     }
     FloatArray all = FloatArray.joined(parameters);
-    TrainingProgress end = tally.afterDivergence(at, loss, iteration);
+    TrainingProgress end = tracker.afterDivergence(divergedIteration, loss, iteration);
     return Optional.of(
         new TrainingOutcome.KeptNetwork(
-            TrainingSnapshot.of(all, FloatArray.zeros(moments), end), iteration));
+            TrainingSnapshot.of(all, FloatArray.zeros(optimizerStateSize), end), iteration));
   }
 }

@@ -30,11 +30,11 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   /**
    * An item that the fold's network does not learn.
    *
-   * @param place its position in the fold
+   * @param position its position in the fold
    * @param index its position in its split
    */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
-  record Item(int place, Split split, int index, double[] label, int half) {}
+  record Item(int position, Split split, int index, double[] label, int half) {}
 
   /**
    * Cuts the learned items of a job into its folds.
@@ -75,14 +75,20 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   private static Fold of(int fold, PooledItems pool, FoldAssignment all, HeldOutSample sample) {
     int[] own = all.positions(fold).toArray();
     List<Item> items = new ArrayList<>();
-    for (int place = 0; place < own.length; place++) {
-      int at = own[place];
-      if (sample.contains(at)) {
+    for (int position = 0; position < own.length; position++) {
+      int pooled = own[position];
+      if (sample.contains(pooled)) {
         items.add(
-            new Item(place, pool.splitOf(at), pool.indexOf(at), pool.labelOf(at), all.halfOf(at)));
+            new Item(
+                position,
+                pool.splitOf(pooled),
+                pool.indexOf(pooled),
+                pool.labelOf(pooled),
+                all.halfOf(pooled)));
       }
     }
-    IntStream others = IntStream.range(0, pool.items()).filter(at -> all.foldOf(at) != fold);
+    IntStream others =
+        IntStream.range(0, pool.items()).filter(pooled -> all.foldOf(pooled) != fold);
     return new Fold(fold, pool.select(others), pool.select(IntStream.of(own)), items);
   }
 
@@ -99,14 +105,16 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   }
 
   /** Pairs the sample with its answers, which follow each other in the array. */
-  List<HeldOutPrediction> heldOut(float[] answers, int outputs, Predicate<Item> wanted) {
+  List<HeldOutPrediction> heldOut(float[] predictions, int outputSize, Predicate<Item> wanted) {
     return IntStream.range(0, sample.size())
         .filter(i -> wanted.test(sample.get(i)))
         .mapToObj(
             i -> {
               Item item = sample.get(i);
-              float[] answer = Arrays.copyOfRange(answers, i * outputs, (i + 1) * outputs);
-              return new HeldOutPrediction(item.split(), item.index(), item.label(), answer, number);
+              float[] prediction =
+                  Arrays.copyOfRange(predictions, i * outputSize, (i + 1) * outputSize);
+              return new HeldOutPrediction(
+                  item.split(), item.index(), item.label(), prediction, number);
             })
         .toList();
   }

@@ -48,14 +48,15 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
     List<Network> networks = states.stream().map(fold -> network(fold, training)).toList();
     Function<List<Network>, SplitEvaluator> evaluators =
         some -> new SplitEvaluator(some, listener, stop, timer);
-    List<HeldOutPrediction> ofTest = new ArrayList<>();
+    List<HeldOutPrediction> testPredictions = new ArrayList<>();
     List<HeldOutPrediction> pooled = new ArrayList<>();
     Optional<EvaluationResult> test = Optional.empty();
     try {
       for (Fold fold : folds) {
         pooled.addAll(heldOut(fold, evaluators.apply(List.of(networks.get(fold.number())))));
       }
-      pooled.sort(Comparator.comparing(HeldOutPrediction::split).thenComparing(HeldOutPrediction::index));
+      pooled.sort(
+          Comparator.comparing(HeldOutPrediction::split).thenComparing(HeldOutPrediction::index));
       test =
           job.trainsOnTestSplit()
               ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())
@@ -64,22 +65,22 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
                   .evaluate(
                       job.test(),
                       TrainingPhase.TEST,
-                      Fold.sampleOf(job).collectInto(ofTest, Split.TEST));
+                      Fold.sampleOf(job).collectInto(testPredictions, Split.TEST));
     } finally {
       if (test.isEmpty()) {
         networks.forEach(Network::release);
       }
     }
-    return test.map(result -> finished(networks, training, result, ofTest, pooled, timer));
+    return test.map(result -> finished(networks, training, result, testPredictions, pooled, timer));
   }
 
   /** A continued training can be steered to end before its first epoch has given answers. */
-  private List<HeldOutPrediction> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
+  private List<HeldOutPrediction> heldOut(Fold fold, SplitEvaluator evaluator) throws IOException {
     Target target = job.layout().target();
     float[] kept = states.get(fold.number()).predictions().toArray();
     if (kept.length == 0) {
       OutOfFoldPredictions late = new OutOfFoldPredictions(fold, target, false, null);
-      ofFold
+      evaluator
           .evaluate(fold.validation(), TrainingPhase.TEST, late::add)
           .ifPresent(complete -> late.epochDone(1));
       kept = late.kept();
@@ -97,7 +98,7 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
       List<Network> networks,
       RunningTraining training,
       EvaluationResult test,
-      List<HeldOutPrediction> ofTest,
+      List<HeldOutPrediction> testPredictions,
       List<HeldOutPrediction> pooled,
       PhaseTimer timer) {
     EvaluationResult heldOut = job.layout().target().evaluate(pooled);
@@ -115,7 +116,7 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
         training.hyperparameters(),
         end.workers(),
         timer.times(),
-        Stream.concat(ofTest.stream(), pooled.stream()).toList(),
+        Stream.concat(testPredictions.stream(), pooled.stream()).toList(),
         List.of());
   }
 }

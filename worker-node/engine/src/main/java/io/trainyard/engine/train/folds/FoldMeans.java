@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the reports of all folds on a segment into the figures of one training. */
-record FoldMeans(FoldTrainer learner, FoldJob.Segment segment, List<FoldResult.Report> reports) {
+record FoldMeans(FoldTrainer trainer, FoldJob.Segment segment, List<FoldResult.Report> reports) {
   /** The batches that the folds have learned at a position, as one. */
   BatchMetrics batchAt(long position) {
     List<FoldResult.Step> steps = stepsAt(position);
@@ -33,8 +33,8 @@ record FoldMeans(FoldTrainer learner, FoldJob.Segment segment, List<FoldResult.R
 
   private List<FoldResult.Step> stepsAt(long position) {
     List<FoldResult.Step> steps = new ArrayList<>();
-    FoldPlan plan = learner.plan();
-    for (Fold fold : learner.folds()) {
+    FoldPlan plan = trainer.plan();
+    for (Fold fold : trainer.folds()) {
       long first = plan.iterationsOf(fold, segment.from());
       int from = (int) (plan.iterationsOf(fold, position) - first);
       int to = (int) (plan.iterationsOf(fold, position + 1) - first);
@@ -58,8 +58,8 @@ record FoldMeans(FoldTrainer learner, FoldJob.Segment segment, List<FoldResult.R
   }
 
   private static double mean(
-      List<EvaluationResult> all, ToDoubleFunction<EvaluationResult> figure) {
-    return all.stream().mapToDouble(each -> figure.applyAsDouble(each) * each.items()).sum()
+      List<EvaluationResult> all, ToDoubleFunction<EvaluationResult> metric) {
+    return all.stream().mapToDouble(each -> metric.applyAsDouble(each) * each.items()).sum()
         / all.stream().mapToLong(EvaluationResult::items).sum();
   }
 }

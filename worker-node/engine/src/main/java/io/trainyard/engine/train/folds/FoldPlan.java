@@ -29,21 +29,24 @@ record FoldPlan(long items, int batchSize, long length) {
     NetworkLayout layout = job.layout();
     long items = folds.stream().mapToLong(fold -> fold.training().items()).max().orElseThrow();
     int batchSize = job.hyperparameters().batchSize();
-    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
-    double iteration =
-        uses * items / Math.ceil((double) items / batchSize)
+    double multiplyAdds =
+        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+    double iterationCost =
+        multiplyAdds * items / Math.ceil((double) items / batchSize)
             + COST_OF_OPTIMIZER * layout.parameterCount()
             + COST_OF_ITERATION;
-    double wanted = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameterCount());
-    double ofFold =
-        iteration * Math.ceil((double) items / batchSize) * job.hyperparameters().epochs();
+    double jobCost = Math.max(COST_OF_JOB, COST_OF_JOB_PER_PARAMETER * layout.parameterCount());
+    double foldCost =
+        iterationCost * Math.ceil((double) items / batchSize) * job.hyperparameters().epochs();
     // A long training affords longer jobs, during which a slow link can carry the next one.
-    double ofLink = Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameterCount(), 6 * COST_OF_JOB);
-    double afforded = Math.max(Math.min(4 * wanted, ofFold / 10), Math.min(ofLink, ofFold / 3));
-    wanted = Math.max(wanted, afforded);
-    FoldPlan plan = new FoldPlan(items, batchSize, (long) Math.ceil(wanted / iteration));
+    double linkCost =
+        Math.min(COST_OF_LINK_PER_PARAMETER * layout.parameterCount(), 6 * COST_OF_JOB);
+    double affordableCost =
+        Math.max(Math.min(4 * jobCost, foldCost / 10), Math.min(linkCost, foldCost / 3));
+    jobCost = Math.max(jobCost, affordableCost);
+    FoldPlan plan = new FoldPlan(items, batchSize, (long) Math.ceil(jobCost / iterationCost));
     int epochs = job.hyperparameters().epochs();
-    boolean affordsHalves = ofFold >= 2 * COST_OF_JOB_PER_PARAMETER * layout.parameterCount();
+    boolean affordsHalves = foldCost >= 2 * COST_OF_JOB_PER_PARAMETER * layout.parameterCount();
     return affordsHalves && !plan.isShort(folds.size(), epochs) ? plan.atMostHalfOf(epochs) : plan;
   }
 
@@ -64,16 +67,16 @@ record FoldPlan(long items, int batchSize, long length) {
 
   /** The end of the segment that starts at a position, but not beyond the end of an epoch. */
   long end(long from, long lastEpoch) {
-    long epoch = iterationsPerEpoch();
-    if (length >= epoch) {
+    long perEpoch = iterationsPerEpoch();
+    if (length >= perEpoch) {
       // The first epoch is a segment of its own, so that the curve begins soon.
-      long step = from < epoch ? epoch : length / epoch * epoch;
-      return Math.min(lastEpoch * epoch, (from / step + 1) * step);
+      long step = from < perEpoch ? perEpoch : length / perEpoch * perEpoch;
+      return Math.min(lastEpoch * perEpoch, (from / step + 1) * step);
     }
-    long parts = (epoch + length - 1) / length;
-    long step = (epoch + parts - 1) / parts;
-    long inEpoch = from % epoch;
-    return from - inEpoch + Math.min(epoch, (inEpoch / step + 1) * step);
+    long parts = (perEpoch + length - 1) / length;
+    long step = (perEpoch + parts - 1) / parts;
+    long inEpoch = from % perEpoch;
+    return from - inEpoch + Math.min(perEpoch, (inEpoch / step + 1) * step);
   }
 
   /**
@@ -81,8 +84,8 @@ record FoldPlan(long items, int batchSize, long length) {
    */
   long iterationsOf(Fold fold, long position) {
     long own = (fold.training().items() + batchSize - 1) / batchSize;
-    long epoch = iterationsPerEpoch();
-    return position / epoch * own + position % epoch * own / epoch;
+    long perEpoch = iterationsPerEpoch();
+    return position / perEpoch * own + position % perEpoch * own / perEpoch;
   }
 
   /** How many epochs end in a segment. */

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * ahead with the next, so that no worker waits for the others. Not thread-safe.
  */
 final class FoldQueue {
-  private final FoldTrainer learner;
+  private final FoldTrainer trainer;
   private final FoldWorkers workers;
   private final Map<String, FoldResult> done = new HashMap<>();
 
-  FoldQueue(FoldTrainer learner, FoldWorkers workers) {
-    this.learner = learner;
+  FoldQueue(FoldTrainer trainer, FoldWorkers workers) {
+    this.trainer = trainer;
     this.workers = workers;
   }
 
@@ -38,7 +38,7 @@ final class FoldQueue {
       BooleanSupplier stopped)
       throws IOException {
     List<FoldJob> jobs =
-        IntStream.range(0, learner.folds().size())
+        IntStream.range(0, trainer.folds().size())
             .mapToObj(
                 fold -> new FoldJob(fold, segment, starts.isEmpty() ? null : starts.get(fold)))
             .toList();

@@ -22,7 +22,7 @@ public record FoldState(
     FloatArray optimizerState,
     FloatArray bestParameters,
     FloatArray predictions) {
-  static final FloatArray NOTHING = FloatArray.of(new float[0]);
+  static final FloatArray EMPTY = FloatArray.of(new float[0]);
 
   TrainingSnapshot snapshot() {
     return TrainingSnapshot.of(parameters, optimizerState, progress.training())
@@ -64,13 +64,13 @@ public record FoldState(
   }
 
   /** The opposite of {@link #join}; also for the networks of a training that is continued. */
-  static List<FoldState> split(TrainingSnapshot all, FoldTrainer learner) {
-    int count = learner.folds().size();
+  static List<FoldState> split(TrainingSnapshot all, FoldTrainer trainer) {
+    int count = trainer.folds().size();
     TrainingSnapshot.Folds known =
-        Objects.requireNonNullElseGet(all.folds(), () -> continued(all, learner));
-    FloatArray best = Objects.requireNonNullElse(all.bestParameters(), NOTHING);
+        Objects.requireNonNullElseGet(all.folds(), () -> continued(all, trainer));
+    FloatArray best = Objects.requireNonNullElse(all.bestParameters(), EMPTY);
     List<FoldState> folds = new ArrayList<>();
-    int firstAnswer = 0;
+    int firstPrediction = 0;
     for (FoldProgress progress : known.progress()) {
       int fold = folds.size();
       folds.add(
@@ -79,20 +79,20 @@ public record FoldState(
               part(all.network().parameters(), fold, count),
               part(all.network().optimizerState(), fold, count),
               part(best, fold, count),
-              known.predictions().slice(firstAnswer, progress.answers())));
-      firstAnswer += progress.answers();
+              known.predictions().slice(firstPrediction, progress.answers())));
+      firstPrediction += progress.answers();
     }
     return folds;
   }
 
-  private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldTrainer learner) {
+  private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldTrainer trainer) {
     int epochs = all.progress().epochsDone();
-    FoldPlan plan = learner.plan();
+    FoldPlan plan = trainer.plan();
     // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
     long position =
         all.network().optimizerState().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
     return new TrainingSnapshot.Folds(
-        learner.folds().stream()
+        trainer.folds().stream()
             .map(
                 fold ->
                     TrainingProgress.atEndOfEpoch(
@@ -101,7 +101,7 @@ public record FoldState(
                         all.progress().inheritedEpoch()))
             .map(start -> new FoldProgress(start, List.of(), 0, null))
             .toList(),
-        NOTHING);
+        EMPTY);
   }
 
   private static FloatArray part(FloatArray all, int fold, int count) {

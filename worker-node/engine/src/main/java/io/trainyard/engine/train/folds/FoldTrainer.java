@@ -48,7 +48,7 @@ public final class FoldTrainer {
   private volatile boolean slowLayersUsed;
 
   /** The first job shows how much memory one needs. */
-  private volatile long fittingJobs = 1;
+  private volatile long maxJobsInHeap = 1;
 
   /**
    * @param worker named in the results
@@ -79,14 +79,14 @@ public final class FoldTrainer {
 
   /** Throws INVALID_HYPERPARAMETER if they are more than {@link #maxFolds}. */
   public static void checkFits(NetworkLayout layout, int folds) {
-    long most = Math.max(1, maxFolds(layout));
-    if (folds > most) {
+    long maxFolds = Math.max(1, maxFolds(layout));
+    if (folds > maxFolds) {
       throw TrainyardException.ofField(
               ErrorCode.INVALID_HYPERPARAMETER,
               HyperparameterCatalog.FOLDS.key(),
               "folds can be at most %d for this network: more do not fit into the memory of a worker."
-                  .formatted(most))
-          .withReason(ReasonCode.FOLDS_NEED_MEMORY, most);
+                  .formatted(maxFolds))
+          .withReason(ReasonCode.FOLDS_NEED_MEMORY, maxFolds);
     }
   }
 
@@ -109,7 +109,7 @@ public final class FoldTrainer {
 
   /** How many jobs this worker should take at a time. */
   public int jobsAtOnce() {
-    return (int) Math.min(fittingJobs, ComputeThreads.shared().allowed());
+    return (int) Math.min(maxJobsInHeap, ComputeThreads.shared().allowed());
   }
 
   /**
@@ -125,19 +125,23 @@ public final class FoldTrainer {
   }
 
   /** Jobs may fill a third of the heap; the rest holds the dataset and the states of the folds. */
-  private void measure(Network network) {
-    long copies = layout.parameterCount() * COPIES_OF_PARAMETERS * Float.BYTES;
-    long room = Runtime.getRuntime().maxMemory() / 3;
-    network.heapBytes().ifPresent(layers -> fittingJobs = Math.max(1, room / (layers + copies)));
+  private void measureMemory(Network network) {
+    long copyBytes = layout.parameterCount() * COPIES_OF_PARAMETERS * Float.BYTES;
+    long availableBytes = Runtime.getRuntime().maxMemory() / 3;
+    network
+        .heapBytes()
+        .ifPresent(
+            layerBytes -> maxJobsInHeap = Math.max(1, availableBytes / (layerBytes + copyBytes)));
   }
 
   private Optional<FoldResult> train(FoldJob job, BooleanSupplier stopped) throws IOException {
     FoldJob.Segment segment = job.segment();
     Hyperparameters now =
         submitted.withEpochs(segment.epochs()).withLearningRate(segment.learningRate());
-    TrainingJob alone = folds.get(job.fold()).job(layout, now);
+    TrainingJob foldJob = folds.get(job.fold()).job(layout, now);
     FoldState start = job.start();
-    TrainingJob started = start == null ? alone : alone.resumingFrom(start.snapshot(), List.of());
+    TrainingJob started =
+        start == null ? foldJob : foldJob.resumingFrom(start.snapshot(), List.of());
     Recorder recorder = new Recorder(job, started);
     TrainingLoop loop =
         new TrainingLoop(
@@ -149,8 +153,8 @@ public final class FoldTrainer {
             ticker);
     Optional.ofNullable(start)
         .map(state -> state.progress().losses())
-        .ifPresent(loop.explosion()::restore);
-    measure(loop.network());
+        .ifPresent(loop.explosionDetector()::restore);
+    measureMemory(loop.network());
     TrainingOutcome outcome = loop.runUntilStopped();
     try {
       return recorder.resultOf(outcome, loop);
@@ -164,10 +168,10 @@ public final class FoldTrainer {
     private final String name;
     private final long iterations;
     private final long epochs;
-    private final OutOfFoldPredictions answers;
+    private final OutOfFoldPredictions predictions;
     private final List<FoldResult.Step> steps = new ArrayList<>();
     private final List<EvaluationResult> validations = new ArrayList<>();
-    private boolean validatesStart;
+    private boolean awaitsInitialValidation;
 
     Recorder(FoldJob job, TrainingJob training) {
       Fold fold = folds.get(job.fold());
@@ -176,13 +180,13 @@ public final class FoldTrainer {
       this.iterations =
           plan.iterationsOf(fold, segment.to()) - plan.iterationsOf(fold, segment.from());
       this.epochs = plan.epochsOf(segment);
-      this.answers =
+      this.predictions =
           new OutOfFoldPredictions(fold, layout.target(), training.keepsBest(), job.start());
-      this.validatesStart = training.epochToBeat().isPresent();
+      this.awaitsInitialValidation = training.epochToBeat().isPresent();
     }
 
     boolean isComplete() {
-      return !validatesStart && steps.size() >= iterations && validations.size() >= epochs;
+      return !awaitsInitialValidation && steps.size() >= iterations && validations.size() >= epochs;
     }
 
     Optional<FoldResult> resultOf(TrainingOutcome outcome, TrainingLoop loop) {
@@ -192,7 +196,7 @@ public final class FoldTrainer {
       if (!isComplete()) {
         return Optional.empty();
       }
-      FoldState end = answers.stateOf(loop.copyState(), loop.explosion().state());
+      FoldState end = predictions.stateOf(loop.copyState(), loop.explosionDetector().state());
       return Optional.of(new FoldResult(report(null), end));
     }
 
@@ -206,20 +210,20 @@ public final class FoldTrainer {
     }
 
     @Override
-    public void validationBatchDone(long first, Batch batch, float[] numbers) {
-      answers.add(first, batch, numbers);
+    public void validationBatchDone(long first, Batch batch, float[] outputs) {
+      predictions.add(first, batch, outputs);
     }
 
     @Override
     public void initialValidationDone(int epoch) {
-      answers.epochDone(epoch);
-      validatesStart = false;
+      predictions.epochDone(epoch);
+      awaitsInitialValidation = false;
     }
 
     @Override
     public void epochDone(EpochReport report) {
       validations.add(report.validation().orElseThrow().withoutDetails());
-      answers.epochDone(report.epoch());
+      predictions.epochDone(report.epoch());
     }
 
     @Override

@@ -13,14 +13,14 @@ import java.util.List;
  */
 public record HeldOutSample(double fraction, int outputs) {
   private static final int MAX_ITEMS = 20_000;
-  private static final int MAX_NUMBERS = 2_000_000;
+  private static final int MAX_FLOATS = 2_000_000;
 
   /** Its multiples spread evenly, and have no period that the order of the classes could share. */
   private static final double GOLDEN_RATIO = 0.6180339887498949;
 
   public static HeldOutSample of(long items, int outputs) {
-    double most = Math.min(MAX_ITEMS, MAX_NUMBERS / outputs);
-    return new HeldOutSample(Math.min(1, most / Math.max(1, items)), outputs);
+    double maxItems = Math.min(MAX_ITEMS, MAX_FLOATS / outputs);
+    return new HeldOutSample(Math.min(1, maxItems / Math.max(1, items)), outputs);
   }
 
   /** Whether all answers are kept, without which folds cannot learn the test items. */
@@ -34,11 +34,12 @@ public record HeldOutSample(double fraction, int outputs) {
 
   /** Adds the answers for the sampled items of a split to a list. */
   public SplitEvaluator.OutputSink collectInto(List<HeldOutPrediction> kept, Split split) {
-    return (first, batch, answers) -> {
+    return (first, batch, batchOutputs) -> {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {
-          float[] answer = Arrays.copyOfRange(answers, item * outputs, (item + 1) * outputs);
-          kept.add(new HeldOutPrediction(split, first + item, batch.labelOf(item), answer));
+          float[] prediction =
+              Arrays.copyOfRange(batchOutputs, item * outputs, (item + 1) * outputs);
+          kept.add(new HeldOutPrediction(split, first + item, batch.labelOf(item), prediction));
         }
       }
     };

@@ -25,7 +25,7 @@ final class OutOfFoldPredictions {
   private final boolean keepsBest;
   private final float[] latest;
   private final float[] kept;
-  private List<BestEpoch> halves = List.of();
+  private List<BestEpoch> bestEpochOfHalf = List.of();
   private int next;
 
   OutOfFoldPredictions(Fold fold, Target target, boolean keepsBest, @Nullable FoldState start) {
@@ -35,18 +35,18 @@ final class OutOfFoldPredictions {
     this.latest = new float[fold.sample().size() * target.outputs()];
     this.kept = new float[latest.length];
     if (start != null && start.predictions().length() > 0) {
-      halves = start.hasBest() ? start.progress().halves() : List.of();
+      bestEpochOfHalf = start.hasBest() ? start.progress().halves() : List.of();
       start.predictions().get(0, kept, kept.length);
     }
   }
 
   /** Takes the answers for the next batch of a validation. */
-  void add(long first, Batch batch, float[] answers) {
-    int outputs = target.outputs();
+  void add(long first, Batch batch, float[] batchOutputs) {
+    int outputSize = target.outputs();
     List<Fold.Item> sample = fold.sample();
-    while (next < sample.size() && sample.get(next).place() < first + batch.items()) {
-      int item = (int) (sample.get(next).place() - first);
-      System.arraycopy(answers, item * outputs, latest, next * outputs, outputs);
+    while (next < sample.size() && sample.get(next).position() < first + batch.items()) {
+      int item = (int) (sample.get(next).position() - first);
+      System.arraycopy(batchOutputs, item * outputSize, latest, next * outputSize, outputSize);
       next++;
     }
   }
@@ -54,7 +54,7 @@ final class OutOfFoldPredictions {
   void epochDone(int epoch) {
     next = 0;
     if (keepsBest) {
-      halves = List.of(choose(0, epoch), choose(1, epoch));
+      bestEpochOfHalf = List.of(choose(0, epoch), choose(1, epoch));
     } else {
       keep(0);
       keep(1);
@@ -62,9 +62,10 @@ final class OutOfFoldPredictions {
   }
 
   private BestEpoch choose(int half, int epoch) {
-    List<HeldOutPrediction> own = fold.heldOut(latest, target.outputs(), item -> item.half() == half);
+    List<HeldOutPrediction> own =
+        fold.heldOut(latest, target.outputs(), item -> item.half() == half);
     Optional<BestEpoch> before =
-        halves.isEmpty() ? Optional.empty() : Optional.of(halves.get(half));
+        bestEpochOfHalf.isEmpty() ? Optional.empty() : Optional.of(bestEpochOfHalf.get(half));
     BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own), target);
     if (best.epoch() == epoch || own.size() < MIN_ITEMS_TO_CHOOSE_EPOCH) {
       keep(1 - half);
@@ -73,10 +74,10 @@ final class OutOfFoldPredictions {
   }
 
   private void keep(int half) {
-    int outputs = target.outputs();
+    int outputSize = target.outputs();
     for (int i = 0; i < fold.sample().size(); i++) {
       if (fold.sample().get(i).half() == half) {
-        System.arraycopy(latest, i * outputs, kept, i * outputs, outputs);
+        System.arraycopy(latest, i * outputSize, kept, i * outputSize, outputSize);
       }
     }
   }
@@ -88,10 +89,11 @@ final class OutOfFoldPredictions {
   /** The fold with its answers; they must not be added to afterwards. */
   FoldState stateOf(TrainingSnapshot training, FoldProgress.@Nullable RecentLosses losses) {
     return new FoldState(
-        new FoldProgress(training.progress().withoutDetails(), halves, kept.length, losses),
+        new FoldProgress(
+            training.progress().withoutDetails(), bestEpochOfHalf, kept.length, losses),
         training.network().parameters(),
         training.network().optimizerState(),
-        Objects.requireNonNullElse(training.bestParameters(), FoldState.NOTHING),
+        Objects.requireNonNullElse(training.bestParameters(), FoldState.EMPTY),
         FloatArray.of(kept));
   }
 }

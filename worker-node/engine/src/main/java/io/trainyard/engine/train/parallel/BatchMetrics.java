@@ -16,19 +16,19 @@ public record BatchMetrics(int items, double loss, @Nullable Score score) {
    * Weights the metrics of the shares by their items. One share would not do for all: a worker with
    * a few items of each batch has noisy gradients, and so a worse network than the others.
    */
-  static BatchMetrics ofShards(Round round, int iteration, int items, List<ShareMetrics> shares) {
-    if (shares.size() == 1) {
-      ShareMetrics whole = shares.get(0);
+  static BatchMetrics ofShards(Round round, int iteration, int items, List<ShareMetrics> shards) {
+    if (shards.size() == 1) {
+      ShareMetrics whole = shards.get(0);
       return new BatchMetrics(items, whole.losses()[iteration], whole.scoreAt(iteration));
     }
     double lossSum = 0;
     double scoreSum = 0;
     int scoredItems = 0;
     ScoreMetric metric = null;
-    for (int share = 0; share < shares.size(); share++) {
-      int count = round.shareStart(items, share + 1) - round.shareStart(items, share);
-      lossSum += shares.get(share).losses()[iteration] * count;
-      Score score = shares.get(share).scoreAt(iteration);
+    for (int shard = 0; shard < shards.size(); shard++) {
+      int count = round.shareStart(items, shard + 1) - round.shareStart(items, shard);
+      lossSum += shards.get(shard).losses()[iteration] * count;
+      Score score = shards.get(shard).scoreAt(iteration);
       if (score != null && count > 0) {
         metric = score.metric();
         scoreSum += score.value() * count;

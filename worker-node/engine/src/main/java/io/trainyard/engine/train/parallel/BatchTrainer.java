@@ -25,7 +25,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private static final int MAX_SAMPLE_ITEMS = 4096;
 
   /** 16 MB. */
-  private static final int MAX_SAMPLE_NUMBERS = 4 << 20;
+  private static final int MAX_SAMPLE_FLOATS = 4 << 20;
 
   private final Network network;
   private final SplitData training;
@@ -33,7 +33,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private final long seed;
   private final PhaseTimer timer;
   private final Batch batch;
-  private boolean classesWeighed;
+  private boolean classWeightsSet;
   private final @Nullable PictureAugmenter augmenter;
   private @Nullable ItemStream stream;
 
@@ -61,27 +61,27 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
 
   private static @Nullable PictureAugmenter augmenter(
       Hyperparameters hyperparameters, NetworkLayout layout) {
-    PictureAugmentation changes = PictureAugmentation.of(hyperparameters, layout.model());
-    return changes.isNone()
+    PictureAugmentation augmentation = PictureAugmentation.of(hyperparameters, layout.model());
+    return augmentation.isNone()
         ? null
-        : new PictureAugmenter(changes, layout.itemShape(), hyperparameters.seed());
+        : new PictureAugmenter(augmentation, layout.itemShape(), hyperparameters.seed());
   }
 
   @Override
-  public Optional<ShareMetrics> train(Round round, int share, BooleanSupplier stopped)
+  public Optional<ShareMetrics> train(Round round, int shard, BooleanSupplier stopped)
       throws IOException {
-    if (!weighClasses(stopped)) {
+    if (!ensureClassWeights(stopped)) {
       return Optional.empty();
     }
     if (network.needsInitFromData()) {
       // An open stream would keep a second window of chunks in memory.
       close();
-      fitColumns(network, training);
+      initFromData(network, training);
     }
-    return learnSteps(round, ShareStep.of(round, share, batchSize, training.items()), stopped);
+    return trainSteps(round, ShareStep.of(round, shard, batchSize, training.items()), stopped);
   }
 
-  private Optional<ShareMetrics> learnSteps(
+  private Optional<ShareMetrics> trainSteps(
       Round round, List<ShareStep> steps, BooleanSupplier stopped) throws IOException {
     ShareMetrics metrics = ShareMetrics.ofLosses(new double[round.iterations()]);
     Score score = null;
@@ -100,7 +100,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
         return Optional.empty();
       }
       double before = busySeconds();
-      Arrays.fill(metrics.losses(), step.from(), step.to(), learnStep(step, items.get()));
+      Arrays.fill(metrics.losses(), step.from(), step.to(), trainStep(step, items.get()));
       score = network.trainingScore();
       if (score != null) {
         Arrays.fill(metrics.scores(), step.from(), step.to(), score.value());
@@ -112,10 +112,10 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
             metrics.losses(), metrics.scores(), score == null ? null : score.metric()));
   }
 
-  private double learnStep(ShareStep step, ItemStream items) throws IOException {
-    Batch part = loadBatch(items, step.items());
+  private double trainStep(ShareStep step, ItemStream items) throws IOException {
+    Batch shard = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(part, step.parts()));
+    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.parts()));
   }
 
   /**
@@ -123,13 +123,13 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
    *
    * @return false if stopped
    */
-  private boolean weighClasses(BooleanSupplier stopped) throws IOException {
-    if (!classesWeighed && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
+  private boolean ensureClassWeights(BooleanSupplier stopped) throws IOException {
+    if (!classWeightsSet && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
           ClassWeights.balanced(training, network.layout().target().outputs(), stopped);
       weights.ifPresent(network::setClassWeights);
-      classesWeighed = weights.isPresent();
-      return classesWeighed;
+      classWeightsSet = weights.isPresent();
+      return classWeightsSet;
     }
     return true;
   }
@@ -150,17 +150,17 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   public float[] predict(long first, int count) throws IOException {
     // An open stream would keep a second window of chunks in memory.
     close();
-    int outputs = network.layout().target().outputs();
-    FloatBuffer answers = FloatBuffer.allocate(count * outputs);
+    int outputSize = network.layout().target().outputs();
+    FloatBuffer outputs = FloatBuffer.allocate(count * outputSize);
     Batch plain = network.newBatch(batch.capacity());
     try (ItemStream items = training.inOrder()) {
       skip(items, first);
-      while (answers.hasRemaining() && items.next(plain)) {
-        answers.put(
-            network.predict(plain), 0, Math.min(plain.items() * outputs, answers.remaining()));
+      while (outputs.hasRemaining() && items.next(plain)) {
+        outputs.put(
+            network.predict(plain), 0, Math.min(plain.items() * outputSize, outputs.remaining()));
       }
     }
-    return Arrays.copyOf(answers.array(), answers.position());
+    return Arrays.copyOf(outputs.array(), outputs.position());
   }
 
   private double busySeconds() {
@@ -222,9 +222,9 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   }
 
   /** The sample depends only on the seed, so all workers start from the same parameters. */
-  private static void fitColumns(Network network, SplitData training) throws IOException {
-    int fitting = Math.max(1, MAX_SAMPLE_NUMBERS / network.layout().itemShape().size());
-    int size = (int) Math.min(training.items(), Math.min(MAX_SAMPLE_ITEMS, fitting));
+  private static void initFromData(Network network, SplitData training) throws IOException {
+    int fittingItems = Math.max(1, MAX_SAMPLE_FLOATS / network.layout().itemShape().size());
+    int size = (int) Math.min(training.items(), Math.min(MAX_SAMPLE_ITEMS, fittingItems));
     Batch sample = network.newBatch(size);
     try (ItemStream items = training.shuffled(network.hyperparameters().seed(), 1)) {
       items.next(sample);

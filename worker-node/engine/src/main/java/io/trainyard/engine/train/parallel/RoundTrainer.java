@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class RoundTrainer implements AutoCloseable {
 
   private final TrainableNetwork network;
-  private final ShardTrainer learner;
+  private final ShardTrainer shardTrainer;
   private final HelperWorkers helpers;
   private final PhaseTimer timer;
   private final LongSupplier ticker;
   private @Nullable Buffers buffers;
-  private @Nullable Started ahead;
+  private @Nullable Started startedAhead;
 
   private record Started(Round round, int taken) {}
 
@@ -41,13 +41,13 @@ public final class RoundTrainer implements AutoCloseable {
    */
   public RoundTrainer(
       TrainableNetwork network,
-      ShardTrainer learner,
+      ShardTrainer shardTrainer,
       HelperWorkers helpers,
       PhaseTimer timer,
       LongSupplier ticker) {
     this.timer = timer;
     this.network = network;
-    this.learner = learner;
+    this.shardTrainer = shardTrainer;
     this.helpers = helpers;
     this.ticker = ticker;
   }
@@ -61,50 +61,50 @@ public final class RoundTrainer implements AutoCloseable {
    */
   public Optional<List<BatchMetrics>> train(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
-    double usualRate = network.learningRate();
+    double baseRate = network.learningRate();
     try {
       return round.shares() == 1
-          ? learnAlone(round, stopped)
-          : learnShares(round, following, stopped);
+          ? trainAlone(round, stopped)
+          : trainWithHelpers(round, following, stopped);
     } finally {
-      network.setLearningRate(usualRate);
-      ahead = null;
+      network.setLearningRate(baseRate);
+      startedAhead = null;
     }
   }
 
   /** Lets the helpers begin the round that will probably be next. The network must not change. */
   public void startAhead(Round round) {
-    ahead = new Started(round, helpers.start(round, network.liveState()));
+    startedAhead = new Started(round, helpers.start(round, network.liveState()));
   }
 
-  private Optional<List<BatchMetrics>> learnAlone(Round round, BooleanSupplier stopped)
+  private Optional<List<BatchMetrics>> trainAlone(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    Optional<ShareMetrics> metrics = learner.train(round, 0, stopped);
+    Optional<ShareMetrics> metrics = shardTrainer.train(round, 0, stopped);
     if (metrics.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
-      adaptive.learnedAlone(ticker.getAsLong() - started, learner.typicalStepNanos());
+      adaptive.learnedAlone(ticker.getAsLong() - started, shardTrainer.typicalStepNanos());
     }
-    return metrics.map(learned -> batches(round, List.of(learned)));
+    return metrics.map(shardMetrics -> batches(round, List.of(shardMetrics)));
   }
 
-  private Optional<List<BatchMetrics>> learnShares(
+  private Optional<List<BatchMetrics>> trainWithHelpers(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
     long started = ticker.getAsLong();
-    Buffers memory = copyStart();
+    Buffers roundBuffers = copyStart();
     long sending = ticker.getAsLong();
     int taken =
-        ahead != null && ahead.round().equals(round)
-            ? ahead.taken()
-            : helpers.start(round, memory.start());
+        startedAhead != null && startedAhead.round().equals(round)
+            ? startedAhead.taken()
+            : helpers.start(round, roundBuffers.start());
     SharedRound shared =
         new SharedRound(
             round,
-            new SharedRound.Owner(network, learner, memory.start(), memory.mean()),
+            new SharedRound.Owner(network, shardTrainer, roundBuffers.start(), roundBuffers.mean()),
             helpers,
             stopped,
             ticker);
     if (!shared.learn(taken, ticker.getAsLong() - sending, following)) {
-      network.restore(memory.start());
+      network.restore(roundBuffers.start());
       return Optional.empty();
     }
     RoundTimes times = shared.timesSince(started);
@@ -147,9 +147,9 @@ public final class RoundTrainer implements AutoCloseable {
     }
   }
 
-  private List<BatchMetrics> batches(Round round, List<ShareMetrics> shares) {
+  private List<BatchMetrics> batches(Round round, List<ShareMetrics> shards) {
     return IntStream.range(0, round.iterations())
-        .mapToObj(i -> BatchMetrics.ofShards(round, i, learner.batchSizeOf(round, i), shares))
+        .mapToObj(i -> BatchMetrics.ofShards(round, i, shardTrainer.batchSizeOf(round, i), shards))
         .toList();
   }
 }

@@ -28,7 +28,7 @@ class OutOfFoldPredictionsTest {
       float[] numbers = new float[3 * all.items()];
       for (Fold.Item item : fold.sample()) {
         boolean right = item.half() == epoch - 1;
-        numbers[3 * item.place() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
+        numbers[3 * item.position() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
       }
       answers.add(0, all, numbers);
       answers.epochDone(epoch);
@@ -36,7 +36,7 @@ class OutOfFoldPredictionsTest {
 
     FoldState state =
         answers.stateOf(
-            TrainingSnapshot.of(FoldState.NOTHING, FoldState.NOTHING, TrainingProgress.NONE), null);
+            TrainingSnapshot.of(FoldState.EMPTY, FoldState.EMPTY, TrainingProgress.NONE), null);
     assertThat(state.progress().halves()).extracting(BestEpoch::epoch).containsExactly(1, 2);
     List<HeldOutPrediction> kept = fold.heldOut(state.predictions().toArray(), 3, item -> true);
     assertThat(job.layout().target().evaluate(kept).score().value()).isZero();
