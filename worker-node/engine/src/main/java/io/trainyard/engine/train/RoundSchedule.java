@@ -4,13 +4,13 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.TrainableNetwork;
-import io.trainyard.engine.train.parallel.AdaptiveWorkers;
-import io.trainyard.engine.train.parallel.AdaptiveWorkers.Division;
+import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers;
+import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers.Sharding;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.ShareLimits;
+import io.trainyard.engine.train.parallel.ShardLimits;
 import io.trainyard.engine.train.parallel.StepMerging;
-import io.trainyard.engine.train.parallel.WorkerCounts;
+import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -26,8 +26,8 @@ final class RoundSchedule {
   private final HelperWorkers helpers;
   private final TrainableNetwork network;
   private final LearningRateSchedule learningRateSchedule;
-  private final WorkerCounts workers;
-  private @Nullable Division plannedAhead;
+  private final WorkerCountHistory workers;
+  private @Nullable Sharding plannedAhead;
 
   RoundSchedule(
       TrainingJob job, ProgressTracker tracker, HelperWorkers helpers, TrainableNetwork network) {
@@ -38,13 +38,13 @@ final class RoundSchedule {
     this.learningRateSchedule =
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
-    this.workers = new WorkerCounts(helpers, job.startProgress().workers());
+    this.workers = new WorkerCountHistory(helpers, job.startProgress().workers());
   }
 
   Round next() {
-    Division division = plannedAhead == null ? divide(0) : plannedAhead;
+    Sharding sharding = plannedAhead == null ? divide(0) : plannedAhead;
     plannedAhead = null;
-    return round(division);
+    return round(sharding);
   }
 
   /**
@@ -52,25 +52,25 @@ final class RoundSchedule {
    * validation.
    */
   Optional<Round> planDuringValidation(long expectedNanos) {
-    if (!(helpers instanceof AdaptiveWorkers)
+    if (!(helpers instanceof AdaptiveHelperWorkers)
         || tracker.epochsDone() + 1 >= tracker.hyperparameters().epochs()) {
       return Optional.empty();
     }
     plannedAhead = divide(expectedNanos);
-    return Optional.of(round(plannedAhead)).filter(round -> round.shares() > 1);
+    return Optional.of(round(plannedAhead)).filter(round -> round.shardCount() > 1);
   }
 
   /** The batches after the next round, up to half its length: later, its results would be stale. */
   Iterator<Round> following(Round next) {
     return LongStream.range(
             next.iterations(), Math.min(maxRoundIterations(), next.iterations() * 3L / 2))
-        .mapToObj(offset -> round(Division.ALONE, tracker.position() + offset))
+        .mapToObj(offset -> round(Sharding.ALONE, tracker.position() + offset))
         .iterator();
   }
 
   /** To be called after the last epoch. */
   void end(FloatArray modelParameters) {
-    if (helpers instanceof AdaptiveWorkers adaptive) {
+    if (helpers instanceof AdaptiveHelperWorkers adaptive) {
       adaptive.trainingEnded(modelParameters, tracker.epochsDone());
     }
   }
@@ -79,28 +79,28 @@ final class RoundSchedule {
     return workers.changes();
   }
 
-  private Division divide(long busyNanos) {
-    int count = workers.ofNextRound(tracker.iteration());
-    if (helpers instanceof AdaptiveWorkers adaptive) {
-      Division division =
-          adaptive.divide(
-              new AdaptiveWorkers.Upcoming(
-                  round(Division.ALONE),
+  private Sharding divide(long busyNanos) {
+    int count = workers.chooseForNextRound(tracker.iteration());
+    if (helpers instanceof AdaptiveHelperWorkers adaptive) {
+      Sharding sharding =
+          adaptive.planRound(
+              new AdaptiveHelperWorkers.NextRound(
+                  round(Sharding.ALONE),
                   tracker.iteration(),
                   maxRoundIterations(),
                   busyNanos,
                   mergesSteps()),
               network);
-      workers.note(tracker.iteration(), Math.max(count, division.weights().size()));
-      return division;
+      workers.record(tracker.iteration(), Math.max(count, sharding.shardWeights().size()));
+      return sharding;
     }
-    int length = ShareLimits.of(job, count).roundIterations();
-    return new Division(length, Collections.nCopies(count, 1));
+    int length = ShardLimits.of(job, count).roundIterations();
+    return new Sharding(length, Collections.nCopies(count, 1));
   }
 
   private boolean mergesSteps() {
-    return helpers instanceof AdaptiveWorkers
-        && StepMerging.suits(job, tracker.hyperparameters(), tracker.iteration());
+    return helpers instanceof AdaptiveHelperWorkers
+        && StepMerging.isAllowed(job, tracker.hyperparameters(), tracker.iteration());
   }
 
   private long maxRoundIterations() {
@@ -108,16 +108,16 @@ final class RoundSchedule {
     return Math.min(perEpoch - tracker.position() % perEpoch, tracker.iterationsUntilSteering());
   }
 
-  private Round round(Division division) {
-    return round(division, tracker.position());
+  private Round round(Sharding sharding) {
+    return round(sharding, tracker.position());
   }
 
-  private Round round(Division division, long position) {
+  private Round round(Sharding sharding, long position) {
     long perEpoch = job.iterationsPerEpoch();
     Hyperparameters hyperparameters = tracker.hyperparameters();
     List<Double> learningRates = new ArrayList<>();
     for (long iteration = position,
-            end = iteration + Math.min(maxRoundIterations(), division.iterations());
+            end = iteration + Math.min(maxRoundIterations(), sharding.iterations());
         iteration < end;
         iteration++) {
       learningRates.add(
@@ -127,8 +127,8 @@ final class RoundSchedule {
     return new Round(
         Math.toIntExact(position / perEpoch + 1),
         position % perEpoch,
-        division.weights(),
+        sharding.shardWeights(),
         learningRates,
-        division.weights().size() > 1 && mergesSteps());
+        sharding.shardWeights().size() > 1 && mergesSteps());
   }
 }

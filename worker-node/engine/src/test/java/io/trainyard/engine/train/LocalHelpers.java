@@ -2,11 +2,11 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.ShareMetrics;
+import io.trainyard.engine.train.parallel.ShardMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class LocalHelpers implements HelperWorkers {
     TAKES_NOTHING
   }
 
-  private record Result(AveragedNumbers parameters, ShareMetrics metrics) {}
+  private record Result(AveragedState parameters, ShardMetrics metrics) {}
 
   private final TrainingJob job;
   private final IntUnaryOperator sharesOfRound;
@@ -50,24 +50,24 @@ final class LocalHelpers implements HelperWorkers {
   }
 
   @Override
-  public int sharesOfNextRound(int current) {
+  public int shardCountOfNextRound(int current) {
     return sharesOfRound.applyAsInt(started);
   }
 
   @Override
-  public int start(Round round, NetworkState network) {
+  public int startRound(Round round, NetworkState network) {
     results.clear();
     behaviour = behaviours.get(Math.min(started, behaviours.size() - 1));
     started++;
     if (behaviour == Behaviour.TAKES_NOTHING) {
       return 0;
     }
-    for (int share = 1; share < round.shares(); share++) {
+    for (int share = 1; share < round.shardCount(); share++) {
       if (behaviour != Behaviour.NEVER_ANSWERS) {
         results.put(share, learn(round, share, network));
       }
     }
-    return round.shares() - 1;
+    return round.shardCount() - 1;
   }
 
   private Result learn(Round round, int share, NetworkState start) {
@@ -76,16 +76,16 @@ final class LocalHelpers implements HelperWorkers {
     try (BatchTrainer learner =
         new BatchTrainer(
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
-      ShareMetrics metrics = learner.train(round, share, () -> false).orElseThrow();
+      ShardMetrics metrics = learner.train(round, share, () -> false).orElseThrow();
       learnedShares++;
-      return new Result(new AveragedNumbers(network.copyState()), metrics);
+      return new Result(new AveragedState(network.copyState()), metrics);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public Optional<ShareMetrics> awaitResult(
+  public Optional<ShardMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
     Result result = results.get(share);
     if (result == null) {

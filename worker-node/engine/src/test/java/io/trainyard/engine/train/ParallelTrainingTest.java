@@ -13,7 +13,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.train.LocalHelpers.Behaviour;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.WorkerCounts;
+import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,15 +207,15 @@ class ParallelTrainingTest {
   void aStoppedRoundLeavesNoChangeOfTheNumberOfWorkers() {
     List<Integer> next = new ArrayList<>(List.of(2, 1, 3));
     TrainingJob job = job(ModelType.MLP);
-    WorkerCounts counts =
-        new WorkerCounts(
+    WorkerCountHistory counts =
+        new WorkerCountHistory(
             new LocalHelpers(job, round -> next.remove(0), List.of(Behaviour.ANSWERS)), List.of());
 
-    counts.ofNextRound(0);
-    counts.ofNextRound(0);
+    counts.chooseForNextRound(0);
+    counts.chooseForNextRound(0);
     assertThat(counts.changes()).isEmpty();
 
-    counts.ofNextRound(10);
+    counts.chooseForNextRound(10);
     assertThat(counts.changes()).containsExactly(new WorkerCountChange(11, 3));
   }
 

@@ -120,13 +120,13 @@ public final class EncodedDataset implements SharedJobs {
   }
 
   @Override
-  public void fetch(List<String> names) {
+  public void prefetch(List<String> names) {
     raw.warmCache(names.stream().map(this::named).toList());
   }
 
   /** One for each thread: they take as long as one job on one core, and leave others the rest. */
   @Override
-  public int atOnce() {
+  public int parallelism() {
     return Math.min(MAX_JOBS_AT_ONCE, ComputeThreads.shared().allowed());
   }
 

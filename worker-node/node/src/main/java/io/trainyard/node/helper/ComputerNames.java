@@ -35,7 +35,7 @@ public final class ComputerNames {
     }
   }
 
-  public boolean isThisOneJoined() {
+  public boolean isJoinedComputer() {
     return JoinedWorkers.include(worker, computer);
   }
 

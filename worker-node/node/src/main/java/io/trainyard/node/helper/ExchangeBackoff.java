@@ -31,7 +31,7 @@ final class ExchangeBackoff {
   }
 
   /** The answer to a request; empty if Redis fails. */
-  <T> Optional<T> ask(Supplier<T> request) {
+  <T> Optional<T> query(Supplier<T> request) {
     if (isPaused()) {
       return Optional.empty();
     }

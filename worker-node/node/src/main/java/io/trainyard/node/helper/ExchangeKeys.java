@@ -14,37 +14,37 @@ public record ExchangeKeys(String runId, int attempt) {
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 
   /** The parameters from which a round starts. */
-  StoredArray parameters(long round, int length) {
-    return new StoredArray(prefix() + round + ":parameters:", length);
+  ExchangeArray parameters(long round, int length) {
+    return new ExchangeArray(prefix() + round + ":parameters:", length);
   }
 
   /** The optimizer's moments from which a round starts. */
-  StoredArray moments(long round, int length) {
-    return new StoredArray(prefix() + round + ":moments:", length);
+  ExchangeArray moments(long round, int length) {
+    return new ExchangeArray(prefix() + round + ":moments:", length);
   }
 
   /** What a helper has learned. */
-  StoredArray result(long round, int share, int length) {
-    return new StoredArray(prefix() + round + ":result:" + share + ":", length);
+  ExchangeArray result(long round, int share, int length) {
+    return new ExchangeArray(prefix() + round + ":result:" + share + ":", length);
   }
 
   /** The list of messages to the attempt's owner. */
-  String owner() {
+  String ownerInbox() {
     return prefix() + "owner";
   }
 
   /** The parameters of the model, with which helpers answer items for its assessment. */
-  StoredArray keptParameters(int length) {
-    return new StoredArray(prefix() + "kept:", length);
+  ExchangeArray finalParameters(int length) {
+    return new ExchangeArray(prefix() + "kept:", length);
   }
 
   /** The list of those answers. */
-  String answers() {
+  String predictions() {
     return prefix() + "answers";
   }
 
   /** The list of messages to a helper. */
-  String helper(String workerId) {
+  String helperInbox(String workerId) {
     return prefix() + "helper:" + workerId;
   }
 
@@ -74,7 +74,7 @@ public record ExchangeKeys(String runId, int attempt) {
   }
 
   /** The helper that has one of the places of a run with a fixed number of workers. */
-  String place(int number) {
+  String helperSlot(int number) {
     return prefix() + "place:" + number;
   }
 

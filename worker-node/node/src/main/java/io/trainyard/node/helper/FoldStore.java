@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.folds.FoldJob;
@@ -29,7 +30,8 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   record Shape(FoldProgress progress, List<Integer> lengths) {}
 
   /** {@code stretch} is the key in the JSON that other workers read. */
-  record JobHead(int fold, FoldJob.Segment stretch, @Nullable Shape start) {}
+  record JobHead(
+      int fold, @JsonProperty("stretch") FoldJob.Segment segment, @Nullable Shape start) {}
 
   record ResultHead(FoldResult.Report report, @Nullable Shape end) {}
 
@@ -49,9 +51,9 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
         .flatMap(
             head ->
                 head.start() == null
-                    ? Optional.of(new FoldJob(head.fold(), head.stretch(), null))
+                    ? Optional.of(new FoldJob(head.fold(), head.segment(), null))
                     : state(name + START, head.start())
-                        .map(start -> new FoldJob(head.fold(), head.stretch(), start)));
+                        .map(start -> new FoldJob(head.fold(), head.segment(), start)));
   }
 
   void putResult(String name, FoldResult result) {
@@ -115,8 +117,8 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
             shape.progress(), arrays.get(0), arrays.get(1), arrays.get(2), arrays.get(3)));
   }
 
-  private static StoredArray array(String key, int index, int length) {
-    return new StoredArray(key + index + ":", length);
+  private static ExchangeArray array(String key, int index, int length) {
+    return new ExchangeArray(key + index + ":", length);
   }
 
   private <T> Optional<T> head(String key, Class<T> type) {

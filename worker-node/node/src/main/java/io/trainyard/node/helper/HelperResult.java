@@ -1,9 +1,9 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.parallel.AdaptiveWorkers.OwnShare;
-import io.trainyard.engine.train.parallel.QuantizedChange;
-import io.trainyard.engine.train.parallel.ShareMetrics;
-import io.trainyard.node.helper.ledger.Release;
+import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers.OwnerShard;
+import io.trainyard.engine.train.parallel.QuantizedDelta;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import io.trainyard.node.helper.ledger.HelperReleaseReason;
 import java.util.Optional;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param relativeSize the items of its share, divided by those of the owner's
  */
-record HelperResult(ShareMetrics metrics, QuantizedChange change, double relativeSize) {
+record HelperResult(ShardMetrics metrics, QuantizedDelta delta, double relativeSize) {
   private static final double MAX_LOSS_RATIO = 3;
   private static final double LOSS_TOLERANCE = 0.3;
   private static final double MAX_DISTANCE_RATIO = 10;
@@ -21,28 +21,30 @@ record HelperResult(ShareMetrics metrics, QuantizedChange change, double relativ
   private static final double MAX_PART_OF_NORM = 0.75;
 
   /** Why the result must not be used; empty if it is plausible beside the owner's share. */
-  Optional<Release> refusal(OwnShare own) {
-    if (change.bytes().length != QuantizedChange.bytesFor(own.start().length())) {
-      return Optional.of(Release.INCOMPLETE);
+  Optional<HelperReleaseReason> rejectionReason(OwnerShard own) {
+    if (delta.bytes().length != QuantizedDelta.bytesFor(own.startParameters().length())) {
+      return Optional.of(HelperReleaseReason.INCOMPLETE);
     }
-    double distance = change.norm();
+    double distance = delta.norm();
     if (!Double.isFinite(distance) || !Double.isFinite(metrics.meanLoss())) {
-      return Optional.of(Release.NOT_FINITE);
+      return Optional.of(HelperReleaseReason.NOT_FINITE);
     }
     // A smaller share has noisier gradients, and counts less in the mean.
     double noise = Math.max(1, 1 / relativeSize);
     if (metrics.meanLoss() > MAX_LOSS_RATIO * own.meanLoss() + noise * LOSS_TOLERANCE) {
-      return Optional.of(Release.HIGH_LOSS);
+      return Optional.of(HelperReleaseReason.HIGH_LOSS);
     }
-    return isTooFar(distance, own) ? Optional.of(Release.LARGE_CHANGE) : Optional.empty();
+    return isTooFar(distance, own)
+        ? Optional.of(HelperReleaseReason.LARGE_CHANGE)
+        : Optional.empty();
   }
 
   /**
    * The owner's distance is no scale by itself: near a loss of zero, the owner hardly moves the
    * parameters, while a helper whose Adam has fresh moments moves them a hundred times as far.
    */
-  private static boolean isTooFar(double distance, OwnShare own) {
-    return distance > MAX_DISTANCE_RATIO * own.distance()
-        && distance > MAX_PART_OF_NORM * own.start().norm();
+  private static boolean isTooFar(double distance, OwnerShard own) {
+    return distance > MAX_DISTANCE_RATIO * own.deltaNorm()
+        && distance > MAX_PART_OF_NORM * own.startParameters().norm();
   }
 }

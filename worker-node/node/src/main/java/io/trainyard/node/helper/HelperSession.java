@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.train.parallel.QuantizedChange;
+import io.trainyard.engine.train.parallel.QuantizedDelta;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class HelperSession implements Runnable {
   private final String workerId;
   private final WorkerExchange exchange;
   private final HelperTraining.Loader trainings;
-  private final JobHelp jobs;
+  private final PostedJobRunner jobs;
   private final LongSupplier nanoTime;
   private final ExchangeKeys keys;
   private long waitingSince;
@@ -46,14 +46,14 @@ public final class HelperSession implements Runnable {
   private volatile boolean cutOff;
   private volatile @Nullable Long lastWork;
   private long lastOffer;
-  private volatile @Nullable ShareHelp training;
+  private volatile @Nullable ShardHelper training;
 
   public HelperSession(
       RunToHelp run,
       String workerId,
       WorkerExchange exchange,
       HelperTraining.Loader trainings,
-      JobHelp jobs,
+      PostedJobRunner jobs,
       LongSupplier nanoTime) {
     this.run = run;
     this.workerId = workerId;
@@ -79,11 +79,12 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
-        if (training == null && jobs.workOffJobs(this::workStep)) {
+        if (training == null && jobs.runPostedJobs(this::workStep)) {
           waitingSince = nanoTime.getAsLong();
         }
         offerHelp();
-        Optional<Parcel> job = Parcel.receive(exchange, keys.helper(workerId), JOB_WAIT);
+        Optional<MessageEnvelope> job =
+            MessageEnvelope.receive(exchange, keys.helperInbox(workerId), JOB_WAIT);
         if (job.isPresent()) {
           handle(job.get());
         }
@@ -117,7 +118,7 @@ public final class HelperSession implements Runnable {
   }
 
   /** Whether it has ended because a service did not answer. */
-  boolean wasCutOff() {
+  boolean endedByOutage() {
     return cutOff;
   }
 
@@ -147,26 +148,26 @@ public final class HelperSession implements Runnable {
     }
   }
 
-  private void handle(Parcel parcel) throws IOException {
+  private void handle(MessageEnvelope parcel) throws IOException {
     HelperMessage job = parcel.message();
-    if (job instanceof HelperMessage.Learn learn && training != null) {
-      training.learn(learn, this::workStep);
-    } else if (job instanceof HelperMessage.LearnOnward learn && training != null) {
-      training.learn(learn, new QuantizedChange(parcel.payload()), this::workStep);
-    } else if (job instanceof HelperMessage.Answer answer && training != null) {
-      training.answer(answer, this::workStep);
-    } else if (job instanceof HelperMessage.Rest) {
+    if (job instanceof HelperMessage.TrainFixedShard learn && training != null) {
+      training.trainFixedShard(learn, this::workStep);
+    } else if (job instanceof HelperMessage.TrainAdaptiveShard learn && training != null) {
+      training.trainAdaptiveShard(learn, new QuantizedDelta(parcel.payload()), this::workStep);
+    } else if (job instanceof HelperMessage.Predict answer && training != null) {
+      training.predict(answer, this::workStep);
+    } else if (job instanceof HelperMessage.UnloadDataset) {
       release();
       waitingSince = nanoTime.getAsLong();
-    } else if (job instanceof HelperMessage.Prepare prepare && training == null) {
-      prepare(prepare.window());
+    } else if (job instanceof HelperMessage.LoadDataset prepare && training == null) {
+      prepare(prepare.shuffleWindow());
       send(new HelperMessage.Available(workerId, training != null));
     }
   }
 
   private void prepare(int window) {
     training =
-        new ShareHelp(
+        new ShardHelper(
             trainings.load(run, window, this::workStep), workerId, exchange, keys, nanoTime);
   }
 
@@ -193,12 +194,12 @@ public final class HelperSession implements Runnable {
   }
 
   private void send(HelperMessage message) {
-    exchange.push(keys.owner(), message.encode());
+    exchange.push(keys.ownerInbox(), message.encode());
   }
 
   private void release() {
     if (training != null) {
-      training.release();
+      training.close();
       training = null;
     }
   }

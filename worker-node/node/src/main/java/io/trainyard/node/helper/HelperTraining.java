@@ -13,15 +13,15 @@ import java.util.function.LongSupplier;
 /**
  * The network and the data with which a helper learns.
  *
- * @param release frees their memory
+ * @param close frees their memory
  */
 public record HelperTraining(
-    TrainableNetwork network, ShardTrainer learner, Answerer answerer, Runnable release) {
+    TrainableNetwork network, ShardTrainer trainer, Predictor predictor, Runnable close) {
   /** Answers items with the network as it is. */
   @FunctionalInterface
-  public interface Answerer {
+  public interface Predictor {
     /** The outputs of consecutive items, one after the other. */
-    float[] answer(long first, int count) throws IOException;
+    float[] predict(long first, int count) throws IOException;
   }
 
   /** Prepares the help for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
@@ -31,7 +31,7 @@ public record HelperTraining(
   }
 
   /** Learns with the engine. */
-  public static Loader inEngine(HelperDatasetInfo.Loader data, LongSupplier nanoTime) {
+  public static Loader inEngine(HelperDataset.Loader data, LongSupplier nanoTime) {
     return (run, window, stopped) -> {
       Hyperparameters settings = run.spec().hyperparameters();
       settings.requireKnown();
@@ -40,18 +40,18 @@ public record HelperTraining(
   }
 
   private static HelperTraining of(
-      HelperDatasetInfo data, Hyperparameters settings, LongSupplier nanoTime) {
+      HelperDataset data, Hyperparameters settings, LongSupplier nanoTime) {
     Network network = data.networks().create(data.layout(), settings);
     BatchTrainer learner =
         new BatchTrainer(network, data.training(), settings, new PhaseTimer(nanoTime));
     return new HelperTraining(
         network,
         learner,
-        data.answerer().map(own -> own.apply(network)).orElse(learner::predict),
+        data.predictor().map(own -> own.apply(network)).orElse(learner::predict),
         () -> {
           learner.close();
           network.release();
-          data.release().run();
+          data.close().run();
         });
   }
 }

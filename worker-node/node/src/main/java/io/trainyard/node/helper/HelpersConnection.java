@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.parallel.AveragedNumbers;
+import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class HelpersConnection {
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
   private final ExchangeBackoff redis;
-  private final List<StoredArray> stored = new ArrayList<>();
+  private final List<ExchangeArray> stored = new ArrayList<>();
   private int resultLength;
 
   HelpersConnection(WorkerExchange exchange, ExchangeKeys keys, LongSupplier nanoTime) {
@@ -35,7 +35,7 @@ final class HelpersConnection {
    */
   void publish(long round, NetworkState network, int results) {
     deleteArrays();
-    resultLength = new AveragedNumbers(network).length();
+    resultLength = new AveragedState(network).length();
     store(keys.parameters(round, network.parameters().length()), network.parameters());
     store(keys.moments(round, network.optimizerState().length()), network.optimizerState());
     for (int share = 1; share <= results; share++) {
@@ -43,7 +43,7 @@ final class HelpersConnection {
     }
   }
 
-  private void store(StoredArray array, FloatArray values) {
+  private void store(ExchangeArray array, FloatArray values) {
     stored.add(array);
     redis.run(() -> array.store(exchange, values::get));
   }
@@ -51,7 +51,7 @@ final class HelpersConnection {
   /** Passes on the parameters that a helper has stored; returns whether they were complete. */
   boolean fetchResult(long round, int share, ParameterSink into) {
     return redis
-        .ask(() -> keys.result(round, share, resultLength).fetch(exchange, into))
+        .query(() -> keys.result(round, share, resultLength).fetch(exchange, into))
         .orElse(false);
   }
 
@@ -62,17 +62,17 @@ final class HelpersConnection {
 
   void send(String worker, HelperMessage message) {
     byte[] packet = message.encode();
-    redis.run(() -> exchange.push(keys.helper(worker), packet));
+    redis.run(() -> exchange.push(keys.helperInbox(worker), packet));
   }
 
-  void send(String worker, Parcel parcel) {
-    redis.run(() -> parcel.send(exchange, keys.helper(worker)));
+  void send(String worker, MessageEnvelope parcel) {
+    redis.run(() -> parcel.send(exchange, keys.helperInbox(worker)));
   }
 
   /** The next message; empty if none arrives in time or Redis fails. */
-  Optional<Parcel> receive(Duration patience) {
+  Optional<MessageEnvelope> receive(Duration patience) {
     return redis
-        .ask(() -> Parcel.receive(exchange, keys.owner(), patience))
+        .query(() -> MessageEnvelope.receive(exchange, keys.ownerInbox(), patience))
         .flatMap(parcel -> parcel);
   }
 
@@ -84,12 +84,12 @@ final class HelpersConnection {
   /** Deletes what is left in Redis. */
   void clear() {
     deleteArrays();
-    redis.run(() -> exchange.delete(keys.owner()));
+    redis.run(() -> exchange.delete(keys.ownerInbox()));
   }
 
   private void deleteArrays() {
     if (!stored.isEmpty()) {
-      redis.run(() -> StoredArray.delete(exchange, stored.stream()));
+      redis.run(() -> ExchangeArray.delete(exchange, stored.stream()));
       stored.clear();
     }
   }

@@ -107,15 +107,15 @@ public final class JobBoard {
   }
 
   /** Gives up an unfinished job, so that no worker waits for the claim to expire. */
-  void release(String job) {
+  void unclaim(String job) {
     if (claim(job)) {
       exchange.delete(ExchangeKeys.claim(job));
     }
   }
 
   /** Takes or renews one of a limited number of places for helpers; false if all are taken. */
-  boolean claimPlace(int places) {
+  boolean claimHelperSlot(int places) {
     return IntStream.range(0, places)
-        .anyMatch(place -> exchange.claim(keys.place(place), worker, claimTime));
+        .anyMatch(place -> exchange.claim(keys.helperSlot(place), worker, claimTime));
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Does the posted jobs of another worker's attempt that nobody has claimed. Other threads claim and
  * fetch them, on a slow link while the jobs before still run.
  */
-public final class JobHelper implements JobHelp {
+public final class JobHelper implements PostedJobRunner {
 
   private final JobBoard board;
   private final @Nullable Integer workers;
@@ -53,7 +53,7 @@ public final class JobHelper implements JobHelp {
   }
 
   @Override
-  public boolean workOffJobs(BooleanSupplier stopped) {
+  public boolean runPostedJobs(BooleanSupplier stopped) {
     if (finished.containsAll(board.posted()) || !hasPlace()) {
       return false;
     }
@@ -64,7 +64,7 @@ public final class JobHelper implements JobHelp {
       // A release would wait for Redis once more.
       throw e;
     } catch (RuntimeException e) {
-      claimed.forEach(board::release);
+      claimed.forEach(board::unclaim);
       throw e;
     } finally {
       claimed.clear();
@@ -73,7 +73,7 @@ public final class JobHelper implements JobHelp {
   }
 
   private boolean hasPlace() {
-    return workers == null || board.claimPlace(workers - 1);
+    return workers == null || board.claimHelperSlot(workers - 1);
   }
 
   /** The work until the board is empty. */
@@ -118,7 +118,7 @@ public final class JobHelper implements JobHelp {
     }
 
     private Future<Optional<Taken>> takeLater() {
-      int most = jobs.atOnce();
+      int most = jobs.parallelism();
       return link.submit(() -> take(most));
     }
 
@@ -134,7 +134,7 @@ public final class JobHelper implements JobHelp {
       if (names.isEmpty()) {
         board.awaitChange();
       } else {
-        jobs.fetch(names);
+        jobs.prefetch(names);
       }
       return Optional.of(new Taken(names, nanoTime.getAsLong() - from));
     }

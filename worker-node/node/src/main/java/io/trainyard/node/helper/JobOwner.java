@@ -123,7 +123,7 @@ public final class JobOwner {
 
   void clear() {
     redis.run(board::clear);
-    tally.book(nanoTime.getAsLong() - began);
+    tally.writeToLedger(nanoTime.getAsLong() - began);
   }
 
   /** For other requests of the attempt, which are to pause together with those of this owner. */
@@ -147,7 +147,7 @@ public final class JobOwner {
   /** Notes what others have done, and does the first free jobs. Returns whether there was one. */
   private boolean doNext() {
     List<String> claimed = new ArrayList<>();
-    int wanted = jobs.atOnce();
+    int wanted = jobs.parallelism();
     for (Iterator<String> next = next().iterator(); next.hasNext() && claimed.size() < wanted; ) {
       String job = next.next();
       Optional<String> worker = jobs.doneBy(job);
@@ -164,13 +164,13 @@ public final class JobOwner {
   }
 
   private boolean claim(String job) {
-    return redis.ask(() -> board.claim(job)).orElse(true);
+    return redis.query(() -> board.claim(job)).orElse(true);
   }
 
   /** Those that the others have begun last. */
   private List<String> last() {
     List<String> posted = next();
-    return posted.subList(Math.max(0, posted.size() - jobs.atOnce()), posted.size());
+    return posted.subList(Math.max(0, posted.size() - jobs.parallelism()), posted.size());
   }
 
   /** Returns how many of these jobs are still open. */
@@ -202,7 +202,7 @@ public final class JobOwner {
     long from = nanoTime.getAsLong();
     jobs.run(names, step);
     double each = (double) (nanoTime.getAsLong() - from) / names.size();
-    names.forEach(job -> tally.addOwnTime(jobs.kindOf(job), each));
+    names.forEach(job -> tally.addOwnerTime(jobs.kindOf(job), each));
     names.stream().filter(open::contains).toList().forEach(job -> done(job, board.worker()));
   }
 
@@ -220,7 +220,7 @@ public final class JobOwner {
       renewed = nanoTime.getAsLong();
       run(claimed, () -> renew(claimed));
     } catch (RuntimeException e) {
-      redis.run(() -> claimed.forEach(board::release));
+      redis.run(() -> claimed.forEach(board::unclaim));
       throw e;
     }
   }

@@ -26,7 +26,7 @@ public interface SharedJobs extends AutoCloseable {
    * Gets what these jobs will read, so that {@link #run} does not wait for the network. A helper
    * calls this, {@link #contains} and {@link #doneBy} on another thread, also while other jobs run.
    */
-  default void fetch(List<String> jobs) {}
+  default void prefetch(List<String> jobs) {}
 
   /** The same for jobs that take about equally long. */
   default String kindOf(String job) {
@@ -34,7 +34,7 @@ public interface SharedJobs extends AutoCloseable {
   }
 
   /** How many jobs this worker takes at a time, after {@link #prepare}. */
-  default int atOnce() {
+  default int parallelism() {
     return 1;
   }
 

@@ -70,7 +70,7 @@ public final class TreeJobs implements SharedJobs {
 
   @Override
   public Optional<String> doneBy(String job) {
-    return owner == null ? worker(job) : owner.redis().ask(() -> fetch(job)).flatMap(by -> by);
+    return owner == null ? worker(job) : owner.redis().query(() -> prefetch(job)).flatMap(by -> by);
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class TreeJobs implements SharedJobs {
     return board.exchange().get(job + WORKER).map(name -> new String(name, StandardCharsets.UTF_8));
   }
 
-  private Optional<String> fetch(String job) {
+  private Optional<String> prefetch(String job) {
     Optional<String> worker = worker(job);
     Optional<TreeEnsemble> trees =
         worker.flatMap(by -> board.exchange().get(job)).map(Objects.requireNonNull(learner)::read);
@@ -99,7 +99,7 @@ public final class TreeJobs implements SharedJobs {
   }
 
   @Override
-  public int atOnce() {
+  public int parallelism() {
     return Objects.requireNonNull(learner).jobsAtOnce();
   }
 
@@ -110,7 +110,7 @@ public final class TreeJobs implements SharedJobs {
           Objects.requireNonNull(learner)
               .train(
                   names.stream().map(jobs::get).toList(),
-                  FoldHelp.stepping(() -> false, step, nanoTime))
+                  HelperFoldJobs.withKeepAlive(() -> false, step, nanoTime))
               .orElseThrow(HelpStoppedException::new);
       for (int i = 0; i < names.size(); i++) {
         keep(names.get(i), results.get(i));

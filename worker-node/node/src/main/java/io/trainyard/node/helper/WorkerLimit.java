@@ -1,8 +1,8 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.train.parallel.AveragedNumbers;
-import io.trainyard.engine.train.parallel.ShareLimits;
+import io.trainyard.engine.train.parallel.AveragedState;
+import io.trainyard.engine.train.parallel.ShardLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fixed whether the user has chosen the number
  */
-public record WorkerLimit(int most, boolean fixed) {
+public record WorkerLimit(int max, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
   /** A round ends with its epoch, so an epoch needs the iterations of one. */
@@ -33,7 +33,8 @@ public record WorkerLimit(int most, boolean fixed) {
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.
-    long room = 1 + StoredArray.MAX_FLOATS / AveragedNumbers.most(job.layout().parameterCount());
+    long room =
+        1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (wanted != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
@@ -46,7 +47,8 @@ public record WorkerLimit(int most, boolean fixed) {
         : new WorkerLimit(
             (int)
                 Math.min(
-                    1 + replicas, Math.max(1, batchSize / ShareLimits.of(job, 2).itemsPerWorker())),
+                    1 + replicas,
+                    Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker())),
             false);
   }
 

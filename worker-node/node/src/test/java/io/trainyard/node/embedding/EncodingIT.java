@@ -338,7 +338,7 @@ class EncodingIT {
         new JobHelper(
             board, workers, () -> pictures.on(worker, table, beforeItems), System::nanoTime);
     return others.submit(
-        () -> waitFor(() -> helpersStopped.get() || helper.workOffJobs(helpersStopped::get)));
+        () -> waitFor(() -> helpersStopped.get() || helper.runPostedJobs(helpersStopped::get)));
   }
 
   private int missingJobs() {

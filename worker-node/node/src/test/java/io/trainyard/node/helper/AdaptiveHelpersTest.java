@@ -52,7 +52,7 @@ class AdaptiveHelpersTest {
   private SimulatedLaptop laptop = new SimulatedLaptop(job(training));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
-  private HelperAnswers answers = answersOfLaptop();
+  private HelperPredictions answers = answersOfLaptop();
   private long ownSteps;
   private long ownItems;
 
@@ -220,19 +220,21 @@ class AdaptiveHelpersTest {
     answers = answersOfLaptop();
   }
 
-  private HelperAnswers answersOfLaptop() {
+  private HelperPredictions answersOfLaptop() {
     TrainingJob job = job(training);
-    return new HelperAnswers(
-        laptop, SimulatedLaptop.KEYS, job, HelperAnswers.Wanted.of(job), laptop.clock::get);
+    return new HelperPredictions(
+        laptop, SimulatedLaptop.KEYS, job, HelperPredictions.Wanted.of(job), laptop.clock::get);
   }
 
-  private static Parcel damaged(Parcel parcel, String fault) {
+  private static MessageEnvelope damaged(MessageEnvelope parcel, String fault) {
     switch (fault) {
       case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
       case "huge" -> ByteBuffer.wrap(parcel.payload()).putFloat(100);
-      case "loss" -> Arrays.fill(((HelperMessage.Changed) parcel.message()).metrics().losses(), 50);
+      case "loss" ->
+          Arrays.fill(
+              ((HelperMessage.AdaptiveShardResult) parcel.message()).metrics().losses(), 50);
       default -> {
-        return new Parcel(parcel.message(), Arrays.copyOf(parcel.payload(), 36));
+        return new MessageEnvelope(parcel.message(), Arrays.copyOf(parcel.payload(), 36));
       }
     }
     return parcel;

@@ -130,7 +130,7 @@ class HelperIT {
         "worker-2",
         exchange,
         HelperTraining.inEngine(
-            (run, window, stopped) -> new HelperDatasetInfo(LAYOUT, training), System::nanoTime),
+            (run, window, stopped) -> new HelperDataset(LAYOUT, training), System::nanoTime),
         stop -> false,
         System::nanoTime);
   }
@@ -157,13 +157,13 @@ class HelperIT {
         };
     TrainingJob job = TrainingJob.of(LAYOUT, SETTINGS, training, held, held);
     try (RedisExchange exchange = new RedisExchange(redis);
-        RemoteHelpers helpers =
-            new RemoteHelpers(
+        FixedHelpers helpers =
+            new FixedHelpers(
                 exchange,
                 new ExchangeKeys(runId, 1),
                 2,
                 new WorkLedger("worker-1", id -> id, line -> {}),
-                SharedData.of(job),
+                BatchingConfig.of(job),
                 reports::add,
                 this::ownersTime)) {
       TrainingOutcome outcome =

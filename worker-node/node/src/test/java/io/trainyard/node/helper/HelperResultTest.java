@@ -3,10 +3,10 @@ package io.trainyard.node.helper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.train.parallel.AdaptiveWorkers.OwnShare;
-import io.trainyard.engine.train.parallel.QuantizedChange;
-import io.trainyard.engine.train.parallel.ShareMetrics;
-import io.trainyard.node.helper.ledger.Release;
+import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers.OwnerShard;
+import io.trainyard.engine.train.parallel.QuantizedDelta;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import io.trainyard.node.helper.ledger.HelperReleaseReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,13 +35,14 @@ class HelperResultTest {
       float distance,
       double loss,
       double relativeSize,
-      @Nullable Release refusal) {
-    QuantizedChange change =
-        QuantizedChange.between(START, FloatArray.of(new float[] {30 + distance, 40}));
+      @Nullable HelperReleaseReason refusal) {
+    QuantizedDelta change =
+        QuantizedDelta.between(START, FloatArray.of(new float[] {30 + distance, 40}));
     HelperResult result =
-        new HelperResult(ShareMetrics.ofLosses(new double[] {loss}), change, relativeSize);
+        new HelperResult(ShardMetrics.ofLosses(new double[] {loss}), change, relativeSize);
 
-    assertThat(result.refusal(new OwnShare(START, ownDistance, ownLoss, 1, 1)).orElse(null))
+    assertThat(
+            result.rejectionReason(new OwnerShard(START, ownDistance, ownLoss, 1, 1)).orElse(null))
         .isEqualTo(refusal);
   }
 }

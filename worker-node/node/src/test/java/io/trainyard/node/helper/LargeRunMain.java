@@ -68,7 +68,7 @@ final class LargeRunMain implements TrainingListener {
     RunSpec spec = new RunSpec(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
     HelperTraining.Loader trainings =
         HelperTraining.inEngine(
-            (run, window, stopped) -> new HelperDatasetInfo(LAYOUT, streamed(window)),
+            (run, window, stopped) -> new HelperDataset(LAYOUT, streamed(window)),
             System::nanoTime);
     // A clock that runs at a tenth: the owner may take long to start on a busy machine.
     new HelperSession(
@@ -88,13 +88,13 @@ final class LargeRunMain implements TrainingListener {
       awaitHelper(exchange, keys, job);
     }
     // With a clock that stands still, a helper is never late.
-    try (RemoteHelpers helpers =
-        new RemoteHelpers(
+    try (FixedHelpers helpers =
+        new FixedHelpers(
             exchange,
             keys,
             2,
             new WorkLedger("worker-1", id -> id, line -> {}),
-            SharedData.of(job),
+            BatchingConfig.of(job),
             workers ->
                 workers
                     .speeds()
@@ -111,17 +111,18 @@ final class LargeRunMain implements TrainingListener {
   private static void awaitHelper(WorkerExchange exchange, ExchangeKeys keys, TrainingJob job) {
     HelperMessage ready = new HelperMessage.Available("worker-2", true);
     exchange.push(
-        keys.helper("worker-2"), new HelperMessage.Prepare(SharedData.of(job).window()).encode());
+        keys.helperInbox("worker-2"),
+        new HelperMessage.LoadDataset(BatchingConfig.of(job).shuffleWindow()).encode());
     Awaitility.await()
         .atMost(Duration.ofMinutes(3))
         .until(
             () ->
                 exchange
-                    .pop(keys.owner(), Duration.ZERO)
+                    .pop(keys.ownerInbox(), Duration.ZERO)
                     .map(HelperMessage::decode)
                     .filter(ready::equals)
                     .isPresent());
-    exchange.push(keys.owner(), ready.encode());
+    exchange.push(keys.ownerInbox(), ready.encode());
   }
 
   @Override

@@ -7,7 +7,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.BatchTrainer;
-import io.trainyard.engine.train.parallel.QuantizedChange;
+import io.trainyard.engine.train.parallel.QuantizedDelta;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,11 +30,11 @@ final class SimulatedLaptop implements WorkerExchange {
   double slowness = 1;
   Duration eachWay = Duration.ZERO;
   boolean away;
-  UnaryOperator<Parcel> damage = parcel -> parcel;
+  UnaryOperator<MessageEnvelope> damage = parcel -> parcel;
 
   private final InMemoryExchange local = new InMemoryExchange();
   private final TreeMap<Long, byte[]> arrivals = new TreeMap<>();
-  private final ShareHelp help;
+  private final ShardHelper help;
   private boolean loaded;
   private long nextOffer;
 
@@ -46,7 +46,7 @@ final class SimulatedLaptop implements WorkerExchange {
     BatchTrainer learner =
         new BatchTrainer(network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
     help =
-        new ShareHelp(
+        new ShardHelper(
             new HelperTraining(network, learner, learner::predict, () -> {}),
             "laptop",
             local,
@@ -57,40 +57,40 @@ final class SimulatedLaptop implements WorkerExchange {
   @Override
   public void push(String list, byte[] value) {
     local.push(list, value);
-    Parcel parcel = Parcel.receive(local, list, Duration.ZERO).orElseThrow();
-    loaded = !(parcel.message() instanceof HelperMessage.Rest);
-    if (!away && parcel.message() instanceof HelperMessage.LearnOnward share) {
-      answer(share, new QuantizedChange(parcel.payload()));
-    } else if (!away && parcel.message() instanceof HelperMessage.Answer items) {
+    MessageEnvelope parcel = MessageEnvelope.receive(local, list, Duration.ZERO).orElseThrow();
+    loaded = !(parcel.message() instanceof HelperMessage.UnloadDataset);
+    if (!away && parcel.message() instanceof HelperMessage.TrainAdaptiveShard share) {
+      answer(share, new QuantizedDelta(parcel.payload()));
+    } else if (!away && parcel.message() instanceof HelperMessage.Predict items) {
       answer(items);
     }
   }
 
-  private void answer(HelperMessage.Answer items) {
+  private void answer(HelperMessage.Predict items) {
     try {
-      help.answer(items, () -> false);
+      help.predict(items, () -> false);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void answer(HelperMessage.LearnOnward share, QuantizedChange change) {
+  private void answer(HelperMessage.TrainAdaptiveShard share, QuantizedDelta change) {
     local.clock.accumulateAndGet(clock.get() + eachWay.toNanos(), Math::max);
     try {
-      help.learn(share, change, () -> false);
+      help.trainAdaptiveShard(share, change, () -> false);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Parcel.receive(local, KEYS.owner(), Duration.ZERO)
+    MessageEnvelope.receive(local, KEYS.ownerInbox(), Duration.ZERO)
         .map(damage)
-        .ifPresent(result -> result.send(local, KEYS.owner()));
+        .ifPresent(result -> result.send(local, KEYS.ownerInbox()));
     long arrival = local.clock.get() + eachWay.toNanos();
-    local.pop(KEYS.owner(), Duration.ZERO).ifPresent(packet -> arrivals.put(arrival, packet));
+    local.pop(KEYS.ownerInbox(), Duration.ZERO).ifPresent(packet -> arrivals.put(arrival, packet));
   }
 
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
-    if (list.equals(KEYS.answers())) {
+    if (list.equals(KEYS.predictions())) {
       return local.pop(list, Duration.ZERO);
     }
     if (!away && arrivals.isEmpty() && clock.get() >= nextOffer) {

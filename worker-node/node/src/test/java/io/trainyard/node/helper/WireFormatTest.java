@@ -11,7 +11,7 @@ import io.trainyard.engine.train.folds.FoldProgress;
 import io.trainyard.engine.train.folds.FoldResult;
 import io.trainyard.engine.train.folds.FoldState;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.ShareMetrics;
+import io.trainyard.engine.train.parallel.ShardMetrics;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +31,8 @@ class WireFormatTest {
   private static final String ROUND_JSON =
       "{'epoch':2,'firstIteration':40,'weights':[3,1],'learningRates':[0.5],'mergesSteps':true}";
 
-  private static final ShareMetrics METRICS =
-      new ShareMetrics(new double[] {1.5, 2}, new double[] {Double.NaN, 1}, ScoreMetric.ACCURACY);
+  private static final ShardMetrics METRICS =
+      new ShardMetrics(new double[] {1.5, 2}, new double[] {Double.NaN, 1}, ScoreMetric.ACCURACY);
   private static final String METRICS_JSON =
       "{'losses':[1.5,2.0],'scores':['NaN',1.0],'metric':'ACCURACY'}";
 
@@ -53,28 +53,28 @@ class WireFormatTest {
 
   @Test
   void everyMessageKeepsItsJson() throws IOException {
-    HelperMessage.Items items = new HelperMessage.Items(8, 4);
+    HelperMessage.ItemRange items = new HelperMessage.ItemRange(8, 4);
     Map<HelperMessage, String> messages =
         Map.of(
             new HelperMessage.Available("w", true),
             "{'type':'available','worker':'w','ready':true}",
             new HelperMessage.Left("w"),
             "{'type':'left','worker':'w'}",
-            new HelperMessage.Prepare(6),
+            new HelperMessage.LoadDataset(6),
             "{'type':'prepare','window':6}",
-            new HelperMessage.Rest(),
+            new HelperMessage.UnloadDataset(),
             "{'type':'rest'}",
-            new HelperMessage.Learn(7, ROUND, 1, 90),
+            new HelperMessage.TrainFixedShard(7, ROUND, 1, 90),
             "{'type':'learn','number':7,'round':" + ROUND_JSON + ",'share':1,'iteration':90}",
-            new HelperMessage.Learned("w", 7, 1, METRICS),
+            new HelperMessage.FixedShardResult("w", 7, 1, METRICS),
             "{'type':'learned','worker':'w','round':7,'share':1,'metrics':" + METRICS_JSON + "}",
-            new HelperMessage.LearnOnward(7, true, ROUND, 1),
+            new HelperMessage.TrainAdaptiveShard(7, true, ROUND, 1),
             "{'type':'learn-onward','number':7,'fresh':true,'round':" + ROUND_JSON + ",'share':1}",
-            new HelperMessage.Changed("w", 7, METRICS, 30),
+            new HelperMessage.AdaptiveShardResult("w", 7, METRICS, 30),
             "{'type':'changed','worker':'w','number':7,'metrics':" + METRICS_JSON + ",'nanos':30}",
-            new HelperMessage.Answer(List.of(items)),
+            new HelperMessage.Predict(List.of(items)),
             "{'type':'answer','pieces':[{'first':8,'count':4}]}",
-            new HelperMessage.Answered(items),
+            new HelperMessage.Predictions(items),
             "{'type':'answered','piece':{'first':8,'count':4}}");
 
     assertThat(messages).hasSameSizeAs(HelperMessage.class.getPermittedSubclasses());
@@ -120,14 +120,14 @@ class WireFormatTest {
   void theKeysKeepTheirNames() {
     assertThat(
             List.of(
-                keys.owner(),
-                keys.helper("w"),
-                keys.answers(),
+                keys.ownerInbox(),
+                keys.helperInbox("w"),
+                keys.predictions(),
                 keys.jobs(),
                 keys.foldJobs(),
                 keys.treeJobs(),
                 keys.jobsEnded(),
-                keys.place(3)))
+                keys.helperSlot(3)))
         .map(key -> key.replace(ATTEMPT, "/"))
         .containsExactly(
             "/owner",
@@ -143,8 +143,8 @@ class WireFormatTest {
                     keys.parameters(7, 1),
                     keys.moments(7, 1),
                     keys.result(7, 3, 1),
-                    keys.keptParameters(1))
-                .flatMap(StoredArray::keys))
+                    keys.finalParameters(1))
+                .flatMap(ExchangeArray::keys))
         .map(key -> key.replace(ATTEMPT, "/"))
         .containsExactly("/7:parameters:0", "/7:moments:0", "/7:result:3:0", "/kept:0");
     assertThat(ExchangeKeys.claim("j")).isEqualTo(PREFIX + "claim:j");

@@ -17,26 +17,26 @@ class WorkerLimitTest {
   @Test
   void aChosenNumberHolds() {
     assertThat(WorkerLimit.of(8, job(48_000, 128))).isEqualTo(new WorkerLimit(8, true));
-    assertThat(WorkerLimit.of(1, job(48_000, 128)).most()).isEqualTo(1);
+    assertThat(WorkerLimit.of(1, job(48_000, 128)).max()).isEqualTo(1);
   }
 
   /** The master refuses such a number, unless it could not read the dataset. */
   @Test
   void eachWorkerHasAnItemOfEachBatch() {
-    assertThat(WorkerLimit.of(64, job(40, 128)).most()).isEqualTo(40);
-    assertThat(WorkerLimit.of(64, job(48_000, 16)).most()).isEqualTo(16);
+    assertThat(WorkerLimit.of(64, job(40, 128)).max()).isEqualTo(40);
+    assertThat(WorkerLimit.of(64, job(48_000, 16)).max()).isEqualTo(16);
   }
 
   @Test
   void smallDatasetsAndBatchesUseOneWorker() {
-    assertThat(WorkerLimit.of(null, job(40, 8)).most()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000_000, 16)).most()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).most()).isEqualTo(10);
+    assertThat(WorkerLimit.of(null, job(40, 8)).max()).isEqualTo(1);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 16)).max()).isEqualTo(1);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).max()).isEqualTo(10);
   }
 
   @Test
   void aTableThatTakesOnlySecondsUsesOneWorker() {
-    assertThat(WorkerLimit.of(null, job(48_000, 128)).most()).isEqualTo(1);
+    assertThat(WorkerLimit.of(null, job(48_000, 128)).max()).isEqualTo(1);
   }
 
   @Test

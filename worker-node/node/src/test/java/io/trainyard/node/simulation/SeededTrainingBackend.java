@@ -1,7 +1,7 @@
 package io.trainyard.node.simulation;
 
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.node.helper.CurrentHelp;
+import io.trainyard.node.helper.CurrentHelperSession;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
@@ -33,7 +33,7 @@ final class SeededTrainingBackend implements TrainingBackend {
   private final Random random;
   private final VirtualThread thread;
   private final WorkerExchange exchange;
-  private final CurrentHelp help;
+  private final CurrentHelperSession help;
   private final double slowness;
   private @Nullable SeededTrainingSession current;
   private @Nullable HelperSession session;
@@ -48,7 +48,7 @@ final class SeededTrainingBackend implements TrainingBackend {
     this.random = cluster.random();
     this.thread = new VirtualThread(process);
     this.exchange = cluster.exchange().connect(thread);
-    this.help = new CurrentHelp(this::helperSession, thread, process::nanoTime);
+    this.help = new CurrentHelperSession(this::helperSession, thread, process::nanoTime);
     this.slowness = 1 + random.nextInt(3) / 2.0;
   }
 
@@ -93,7 +93,7 @@ final class SeededTrainingBackend implements TrainingBackend {
 
   private void computeForOther(Round round) {
     learnsShare = true;
-    thread.sleep(iteration(round.shares()));
+    thread.sleep(iteration(round.shardCount()));
     learnsShare = false;
   }
 
@@ -109,7 +109,7 @@ final class SeededTrainingBackend implements TrainingBackend {
     if (learnsShare) {
       cluster.count("helper taken back within a round");
     }
-    help.end();
+    help.stop();
     thread.wake();
     SeededTrainingSession started =
         new SeededTrainingSession(

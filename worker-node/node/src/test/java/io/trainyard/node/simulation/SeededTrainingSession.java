@@ -8,9 +8,9 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.RemoteHelpers;
-import io.trainyard.node.helper.SharedData;
+import io.trainyard.node.helper.FixedHelpers;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.worker.AttemptSpec;
@@ -43,7 +43,7 @@ final class SeededTrainingSession implements TrainingSession {
   private final Random random;
   private final Learning learning;
   private final int shares;
-  private @Nullable RemoteHelpers helpers;
+  private @Nullable FixedHelpers helpers;
   private @Nullable SimulatedRounds rounds;
   private @Nullable RunWorkers workers;
   private List<Steering> pending = List.of();
@@ -172,13 +172,13 @@ final class SeededTrainingSession implements TrainingSession {
   }
 
   private SimulatedRounds openRounds() {
-    RemoteHelpers opened =
-        new RemoteHelpers(
+    FixedHelpers opened =
+        new FixedHelpers(
             learning.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             shares,
             new WorkLedger(learning.workerId(), id -> id, line -> {}),
-            new SharedData(1, 0),
+            new BatchingConfig(1, 0),
             now -> workers = now,
             process::nanoTime);
     SimulatedRounds created = new SimulatedRounds(opened, this::compute, process::nanoTime);
@@ -190,7 +190,7 @@ final class SeededTrainingSession implements TrainingSession {
   /** The steps of a run with one worker have their distance in time already. */
   private void compute(Round round) {
     if (!isAlone()) {
-      learning.thread().sleep(learning.iteration().apply(round.shares()));
+      learning.thread().sleep(learning.iteration().apply(round.shardCount()));
     }
   }
 

@@ -7,8 +7,8 @@ import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.RoundTrainer;
-import io.trainyard.engine.train.parallel.ShareMetrics;
-import io.trainyard.engine.train.parallel.WorkerCounts;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -49,8 +49,8 @@ final class SimulatedRounds {
    */
   Optional<VirtualWeights> learn(
       VirtualWeights from, List<Steering> steering, BooleanSupplier stopped) {
-    WorkerCounts workers = new WorkerCounts(helpers, from.workers());
-    int shares = workers.ofNextRound(from.iteration());
+    WorkerCountHistory workers = new WorkerCountHistory(helpers, from.workers());
+    int shares = workers.chooseForNextRound(from.iteration());
     int perEpoch = SeededTrainingBackend.ITERATIONS_PER_EPOCH;
     long inEpoch = from.iteration() % perEpoch;
     long left = Math.min(perEpoch - inEpoch, untilSteering(from.iteration(), steering));
@@ -82,7 +82,7 @@ final class SimulatedRounds {
     HelperWorkers nobody =
         new HelperWorkers() {
           @Override
-          public int sharesOfNextRound(int current) {
+          public int shardCountOfNextRound(int current) {
             return workers.stream()
                 .filter(change -> change.iteration() <= iteration.getAsLong() + 1)
                 .reduce((earlier, later) -> later)
@@ -91,12 +91,12 @@ final class SimulatedRounds {
           }
 
           @Override
-          public int start(Round round, NetworkState start) {
+          public int startRound(Round round, NetworkState start) {
             return 0;
           }
 
           @Override
-          public Optional<ShareMetrics> awaitResult(
+          public Optional<ShardMetrics> awaitResult(
               int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
             return Optional.empty();
           }

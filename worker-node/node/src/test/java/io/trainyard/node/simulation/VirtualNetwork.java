@@ -35,7 +35,7 @@ final class VirtualNetwork implements TrainableNetwork {
 
   void learn(Round round, int share) {
     long mixed = value() * 6364136223846793005L + Double.doubleToLongBits(learningRate) + iteration;
-    mixed = (mixed + 31L * share + 1_009L * round.shares()) * 0x9E3779B97F4A7C15L;
+    mixed = (mixed + 31L * share + 1_009L * round.shardCount()) * 0x9E3779B97F4A7C15L;
     set(mixed ^ (mixed >>> 29), iteration + 1L, learningRate);
   }
 

@@ -1,8 +1,8 @@
 package io.trainyard.node.simulation;
 
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShardMetrics;
 import io.trainyard.engine.train.parallel.ShardTrainer;
-import io.trainyard.engine.train.parallel.ShareMetrics;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ final class VirtualShardTrainer implements ShardTrainer {
   }
 
   @Override
-  public Optional<ShareMetrics> train(Round round, int share, BooleanSupplier stopped) {
+  public Optional<ShardMetrics> train(Round round, int share, BooleanSupplier stopped) {
     for (int i = 0; i < round.iterations(); i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
@@ -32,7 +32,7 @@ final class VirtualShardTrainer implements ShardTrainer {
       network.setLearningRate(round.learningRates().get(i));
       network.learn(round, share);
     }
-    return Optional.of(ShareMetrics.ofLosses(new double[round.iterations()]));
+    return Optional.of(ShardMetrics.ofLosses(new double[round.iterations()]));
   }
 
   @Override

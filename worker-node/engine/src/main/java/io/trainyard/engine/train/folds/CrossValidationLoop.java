@@ -18,7 +18,7 @@ import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.parallel.WorkerCounts;
+import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class CrossValidationLoop implements RunningTraining {
   private final LossCurve curve;
   private final EarlyStoppingMonitor earlyStopping;
   private final ProgressTracker tracker;
-  private final WorkerCounts workers;
+  private final WorkerCountHistory workers;
   private final FallbackFolds fallback;
   private final Stopwatch stopwatch;
   private final PhaseTimer timer;
@@ -72,7 +72,7 @@ public final class CrossValidationLoop implements RunningTraining {
     this.curve = new LossCurve(trainer.plan().items(), trainer.plan().batchSize());
     this.earlyStopping = new EarlyStoppingMonitor(job, null);
     this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
-    this.workers = new WorkerCounts(HelperWorkers.NONE, from.workers());
+    this.workers = new WorkerCountHistory(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
     this.stopwatch = new Stopwatch(ticker, 0);
     this.timer = new PhaseTimer(ticker);
@@ -195,7 +195,7 @@ public final class CrossValidationLoop implements RunningTraining {
   /** A worker counts for two segments, because it does not get a job of each. */
   private void countWorkers(List<FoldResult.Report> reports) {
     Set<String> now = reports.stream().map(FoldResult.Report::worker).collect(Collectors.toSet());
-    workers.note(
+    workers.record(
         tracker.iteration(),
         (int) Stream.concat(now.stream(), lastWorkers.stream()).distinct().count());
     lastWorkers = now;

@@ -16,9 +16,9 @@ public record BatchMetrics(int items, double loss, @Nullable Score score) {
    * Weights the metrics of the shares by their items. One share would not do for all: a worker with
    * a few items of each batch has noisy gradients, and so a worse network than the others.
    */
-  static BatchMetrics ofShards(Round round, int iteration, int items, List<ShareMetrics> shards) {
+  static BatchMetrics ofShards(Round round, int iteration, int items, List<ShardMetrics> shards) {
     if (shards.size() == 1) {
-      ShareMetrics whole = shards.get(0);
+      ShardMetrics whole = shards.get(0);
       return new BatchMetrics(items, whole.losses()[iteration], whole.scoreAt(iteration));
     }
     double lossSum = 0;
@@ -26,7 +26,7 @@ public record BatchMetrics(int items, double loss, @Nullable Score score) {
     int scoredItems = 0;
     ScoreMetric metric = null;
     for (int shard = 0; shard < shards.size(); shard++) {
-      int count = round.shareStart(items, shard + 1) - round.shareStart(items, shard);
+      int count = round.shardStart(items, shard + 1) - round.shardStart(items, shard);
       lossSum += shards.get(shard).losses()[iteration] * count;
       Score score = shards.get(shard).scoreAt(iteration);
       if (score != null && count > 0) {

@@ -68,7 +68,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   }
 
   @Override
-  public Optional<ShareMetrics> train(Round round, int shard, BooleanSupplier stopped)
+  public Optional<ShardMetrics> train(Round round, int shard, BooleanSupplier stopped)
       throws IOException {
     if (!ensureClassWeights(stopped)) {
       return Optional.empty();
@@ -78,16 +78,16 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
       close();
       initFromData(network, training);
     }
-    return trainSteps(round, ShareStep.of(round, shard, batchSize, training.items()), stopped);
+    return trainSteps(round, ShardStep.of(round, shard, batchSize, training.items()), stopped);
   }
 
-  private Optional<ShareMetrics> trainSteps(
-      Round round, List<ShareStep> steps, BooleanSupplier stopped) throws IOException {
-    ShareMetrics metrics = ShareMetrics.ofLosses(new double[round.iterations()]);
+  private Optional<ShardMetrics> trainSteps(
+      Round round, List<ShardStep> steps, BooleanSupplier stopped) throws IOException {
+    ShardMetrics metrics = ShardMetrics.ofLosses(new double[round.iterations()]);
     Score score = null;
     stepSeconds = new double[steps.size()];
     for (int i = 0; i < steps.size(); i++) {
-      ShareStep step = steps.get(i);
+      ShardStep step = steps.get(i);
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
       }
@@ -100,22 +100,23 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
         return Optional.empty();
       }
       double before = busySeconds();
-      Arrays.fill(metrics.losses(), step.from(), step.to(), trainStep(step, items.get()));
+      Arrays.fill(
+          metrics.losses(), step.fromIteration(), step.toIteration(), trainStep(step, items.get()));
       score = network.trainingScore();
       if (score != null) {
-        Arrays.fill(metrics.scores(), step.from(), step.to(), score.value());
+        Arrays.fill(metrics.scores(), step.fromIteration(), step.toIteration(), score.value());
       }
       stepSeconds[i] = (busySeconds() - before) * steps.size() / round.iterations();
     }
     return Optional.of(
-        new ShareMetrics(
+        new ShardMetrics(
             metrics.losses(), metrics.scores(), score == null ? null : score.metric()));
   }
 
-  private double trainStep(ShareStep step, ItemStream items) throws IOException {
+  private double trainStep(ShardStep step, ItemStream items) throws IOException {
     Batch shard = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.parts()));
+    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.stepsPerBatch()));
   }
 
   /**

@@ -14,17 +14,17 @@ public interface HelperWorkers {
   HelperWorkers NONE =
       new HelperWorkers() {
         @Override
-        public int sharesOfNextRound(int current) {
+        public int shardCountOfNextRound(int current) {
           return 1;
         }
 
         @Override
-        public int start(Round round, NetworkState network) {
+        public int startRound(Round round, NetworkState network) {
           return 0;
         }
 
         @Override
-        public Optional<ShareMetrics> awaitResult(
+        public Optional<ShardMetrics> awaitResult(
             int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
           return Optional.empty();
         }
@@ -36,7 +36,7 @@ public interface HelperWorkers {
    * @param current the number of shares of the last round, also if that was in an earlier attempt;
    *     0 before the first
    */
-  int sharesOfNextRound(int current);
+  int shardCountOfNextRound(int current);
 
   /**
    * Offers the shares from 1 on to the helpers; results of earlier rounds are dropped from now on.
@@ -44,7 +44,7 @@ public interface HelperWorkers {
    * @param network only valid during this call
    * @return the last share that a helper learns; 0 if none does
    */
-  int start(Round round, NetworkState network);
+  int startRound(Round round, NetworkState network);
 
   /**
    * Waits for the result of a share of the current round.
@@ -54,7 +54,7 @@ public interface HelperWorkers {
    * @return empty if the result is late or incomplete, in which case the first parameters may have
    *     been passed on
    */
-  Optional<ShareMetrics> awaitResult(
+  Optional<ShardMetrics> awaitResult(
       int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters);
 
   /** Called after each round with several shares. */

@@ -17,19 +17,19 @@ public final class OwnerSpeed {
   private static final double LARGEST_TELLING_SHARE = 0.65;
 
   private final int batchSize;
-  private final ShareLimits limits;
-  private final StepTime step = new StepTime();
+  private final ShardLimits limits;
+  private final StepTimeAverage step = new StepTimeAverage();
   private final Deque<Double> wholeSteps = new ArrayDeque<>();
   private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.05, 0.05, 0.05));
   private final Deque<Double> overheads = new ArrayDeque<>(List.of(0.0));
   private int sharedSteps;
 
-  public OwnerSpeed(int batchSize, ShareLimits limits) {
+  public OwnerSpeed(int batchSize, ShardLimits limits) {
     this.batchSize = batchSize;
     this.limits = limits;
   }
 
-  public void learnedAlone(long nanos, long typicalStepNanos) {
+  public void recordWholeBatch(long nanos, long typicalStepNanos) {
     step.add(1, nanos);
     remember(wholeSteps, (double) typicalStepNanos, PROBE_STEPS);
     if (wholeSteps.size() == PROBE_STEPS) {
@@ -37,7 +37,7 @@ public final class OwnerSpeed {
     }
   }
 
-  public void learnedShare(Round round, AdaptiveWorkers.OwnShare own) {
+  public void recordShard(Round round, AdaptiveHelperWorkers.OwnerShard own) {
     double fraction = round.fraction(0);
     if (wholeSteps.size() == PROBE_STEPS && fraction <= LARGEST_TELLING_SHARE) {
       double cost = own.typicalStepNanos() / Math.max(1, median(wholeSteps));
@@ -45,11 +45,11 @@ public final class OwnerSpeed {
     }
     wholeSteps.clear();
     sharedSteps += round.iterations();
-    step.add(round.iterations() * planner().cost(fraction), own.nanos());
+    step.add(round.iterations() * planner().relativeCost(fraction), own.nanos());
   }
 
   /** Takes the time that went into one helper's round, without the waiting. */
-  public void addOverhead(double nanos) {
+  public void recordHelperOverhead(double nanos) {
     remember(overheads, nanos, 5);
   }
 
@@ -65,9 +65,9 @@ public final class OwnerSpeed {
     return step.nanos();
   }
 
-  public SharePlanner planner() {
+  public ShardPlanner planner() {
     double fixedPart = Math.max(0, Math.min(LARGEST_FIXED_PART, median(fixedParts)));
-    return new SharePlanner(batchSize, fixedPart, median(overheads), limits);
+    return new ShardPlanner(batchSize, fixedPart, median(overheads), limits);
   }
 
   private static void remember(Deque<Double> latest, double value, int most) {

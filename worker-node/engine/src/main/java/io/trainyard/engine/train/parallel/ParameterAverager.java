@@ -6,7 +6,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 
 /**
- * Averages the {@link AveragedNumbers} of a round's shares in one array, as they arrive. Not
+ * Averages the {@link AveragedState} of a round's shares in one array, as they arrive. Not
  * thread-safe.
  */
 final class ParameterAverager implements HelperWorkers.ParameterSink {
@@ -20,11 +20,11 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
     this.sum = FloatArray.allocate(length);
   }
 
-  void start() {
+  void reset() {
     sum.clear();
   }
 
-  void startShare(double fraction) {
+  void startShard(double fraction) {
     weight = (float) fraction;
     added = 0;
   }
@@ -44,8 +44,8 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
    *
    * @param share only those of its numbers are read that have not arrived in blocks
    */
-  void endShare(NetworkState share) {
-    AveragedNumbers numbers = new AveragedNumbers(share);
+  void finishShard(NetworkState share) {
+    AveragedState numbers = new AveragedState(share);
     while (added < sum.length()) {
       int length = Math.min(BLOCK, sum.length() - added);
       numbers.get(added, values, length);

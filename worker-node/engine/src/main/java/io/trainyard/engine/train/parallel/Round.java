@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.List;
 
@@ -10,19 +11,19 @@ import java.util.List;
  *
  * @param epoch counts from 1
  * @param firstIteration within the epoch, counts from 0
- * @param weights the sizes of the shares in relation to each other; the owner has the first
+ * @param shardWeights the sizes of the shares in relation to each other; the owner has the first
  * @param learningRates one for each iteration; they do not depend on the number of shares
  * @param mergesSteps whether a share is learned in fewer steps; see {@link StepMerging}
  */
 public record Round(
     int epoch,
     long firstIteration,
-    List<Integer> weights,
+    @JsonProperty("weights") List<Integer> shardWeights,
     List<Double> learningRates,
     boolean mergesSteps) {
   public Round {
-    weights = List.copyOf(weights);
-    int shares = weights.size();
+    shardWeights = List.copyOf(shardWeights);
+    int shares = shardWeights.size();
     learningRates = List.copyOf(learningRates);
     if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shares < 1) {
       throw new IllegalArgumentException(
@@ -36,22 +37,22 @@ public record Round(
   }
 
   /** A round with equal shares. */
-  public Round(int epoch, long firstIteration, int shares, List<Double> learningRates) {
+  public Round(int epoch, long firstIteration, int shardCount, List<Double> learningRates) {
     this(
         epoch,
         firstIteration,
-        Collections.nCopies(shares, 1),
+        Collections.nCopies(shardCount, 1),
         learningRates,
         /* mergesSteps= */ false);
   }
 
-  public int shares() {
-    return weights.size();
+  public int shardCount() {
+    return shardWeights.size();
   }
 
   /** The part of the items that a share has, above 0 and up to 1. */
   public double fraction(int share) {
-    return (double) weights.get(share) / weightBefore(shares());
+    return (double) shardWeights.get(share) / weightBefore(shardCount());
   }
 
   public int iterations() {
@@ -63,16 +64,16 @@ public record Round(
    *
    * @param items of a batch, or with merged steps of the round
    */
-  int shareStart(int items, int share) {
+  int shardStart(int items, int share) {
     // Rounded up, so that the first share, whose moments the optimizer keeps, is never empty.
-    long all = weightBefore(shares());
+    long all = weightBefore(shardCount());
     return Math.toIntExact((items * weightBefore(share) + all - 1) / all);
   }
 
   private long weightBefore(int share) {
     long sum = 0;
     for (int i = 0; i < share; i++) {
-      sum += weights.get(i);
+      sum += shardWeights.get(i);
     }
     return sum;
   }

@@ -9,7 +9,7 @@ import io.trainyard.engine.model.NetworkLayout;
  */
 public final class RoundLength {
   /** Smaller networks are exchanged in milliseconds; the architecture fixes their rounds. */
-  static final long LARGE_NETWORK = 3_000_000;
+  static final long LARGE_NETWORK_PARAMETERS = 3_000_000;
 
   /** The exchange is to take about a tenth of a round. */
   private static final double COST_OF_ROUND = 3_300;
@@ -28,7 +28,7 @@ public final class RoundLength {
     if (shares == 1) {
       return 1;
     }
-    if (layout.parameterCount() <= LARGE_NETWORK) {
+    if (layout.parameterCount() <= LARGE_NETWORK_PARAMETERS) {
       return layout.architecture().iterationsPerRound();
     }
     double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());

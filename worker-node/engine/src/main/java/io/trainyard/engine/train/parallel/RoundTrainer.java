@@ -63,7 +63,7 @@ public final class RoundTrainer implements AutoCloseable {
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
     double baseRate = network.learningRate();
     try {
-      return round.shares() == 1
+      return round.shardCount() == 1
           ? trainAlone(round, stopped)
           : trainWithHelpers(round, following, stopped);
     } finally {
@@ -74,15 +74,15 @@ public final class RoundTrainer implements AutoCloseable {
 
   /** Lets the helpers begin the round that will probably be next. The network must not change. */
   public void startAhead(Round round) {
-    startedAhead = new Started(round, helpers.start(round, network.liveState()));
+    startedAhead = new Started(round, helpers.startRound(round, network.liveState()));
   }
 
   private Optional<List<BatchMetrics>> trainAlone(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    Optional<ShareMetrics> metrics = shardTrainer.train(round, 0, stopped);
-    if (metrics.isPresent() && helpers instanceof AdaptiveWorkers adaptive) {
-      adaptive.learnedAlone(ticker.getAsLong() - started, shardTrainer.typicalStepNanos());
+    Optional<ShardMetrics> metrics = shardTrainer.train(round, 0, stopped);
+    if (metrics.isPresent() && helpers instanceof AdaptiveHelperWorkers adaptive) {
+      adaptive.batchTrainedAlone(ticker.getAsLong() - started, shardTrainer.typicalStepNanos());
     }
     return metrics.map(shardMetrics -> batches(round, List.of(shardMetrics)));
   }
@@ -95,15 +95,16 @@ public final class RoundTrainer implements AutoCloseable {
     int taken =
         startedAhead != null && startedAhead.round().equals(round)
             ? startedAhead.taken()
-            : helpers.start(round, roundBuffers.start());
-    SharedRound shared =
-        new SharedRound(
+            : helpers.startRound(round, roundBuffers.start());
+    LocalSgdRound shared =
+        new LocalSgdRound(
             round,
-            new SharedRound.Owner(network, shardTrainer, roundBuffers.start(), roundBuffers.mean()),
+            new LocalSgdRound.Owner(
+                network, shardTrainer, roundBuffers.start(), roundBuffers.mean()),
             helpers,
             stopped,
             ticker);
-    if (!shared.learn(taken, ticker.getAsLong() - sending, following)) {
+    if (!shared.train(taken, ticker.getAsLong() - sending, following)) {
       network.restore(roundBuffers.start());
       return Optional.empty();
     }
@@ -111,13 +112,13 @@ public final class RoundTrainer implements AutoCloseable {
     timer.add(TrainingPhase.TRAIN, times.exchangeNanos());
     helpers.roundDone(times);
     return Optional.of(
-        Stream.concat(batches(round, shared.metrics()).stream(), shared.furtherBatches().stream())
+        Stream.concat(batches(round, shared.metrics()).stream(), shared.extraBatches().stream())
             .toList());
   }
 
   private Buffers copyStart() {
     NetworkState now = network.liveState();
-    if (helpers instanceof AdaptiveWorkers) {
+    if (helpers instanceof AdaptiveHelperWorkers) {
       // Each worker keeps its own moments.
       now = new NetworkState(now.parameters(), FloatArray.zeros(0), now.iteration(), now.epoch());
     }
@@ -125,7 +126,7 @@ public final class RoundTrainer implements AutoCloseable {
       NetworkState copy =
           new NetworkState(
               now.parameters().copy(), now.optimizerState().copy(), now.iteration(), now.epoch());
-      buffers = new Buffers(copy, new ParameterAverager(new AveragedNumbers(now).length()));
+      buffers = new Buffers(copy, new ParameterAverager(new AveragedState(now).length()));
       return buffers;
     }
     NetworkState old = buffers.start();
@@ -147,7 +148,7 @@ public final class RoundTrainer implements AutoCloseable {
     }
   }
 
-  private List<BatchMetrics> batches(Round round, List<ShareMetrics> shards) {
+  private List<BatchMetrics> batches(Round round, List<ShardMetrics> shards) {
     return IntStream.range(0, round.iterations())
         .mapToObj(i -> BatchMetrics.ofShards(round, i, shardTrainer.batchSizeOf(round, i), shards))
         .toList();

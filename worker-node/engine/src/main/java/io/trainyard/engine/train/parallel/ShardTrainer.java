@@ -13,7 +13,7 @@ public interface ShardTrainer {
    * @param stopped called before each step except the first, and while items are skipped
    * @return empty if the learning was stopped within the round
    */
-  Optional<ShareMetrics> train(Round round, int shard, BooleanSupplier stopped) throws IOException;
+  Optional<ShardMetrics> train(Round round, int shard, BooleanSupplier stopped) throws IOException;
 
   /** The median time of an iteration of the last share, which other processes hardly change. */
   long typicalStepNanos();

@@ -30,11 +30,12 @@ public final class StepMerging {
    * @param settings as they are after steering
    * @param learned the iterations so far, over all epochs
    */
-  public static boolean suits(TrainingJob job, Hyperparameters settings, long learned) {
-    return !(job.training() instanceof StreamedSplitData) && suits(job.layout(), settings, learned);
+  public static boolean isAllowed(TrainingJob job, Hyperparameters settings, long learned) {
+    return !(job.training() instanceof StreamedSplitData)
+        && isAllowed(job.layout(), settings, learned);
   }
 
-  static boolean suits(NetworkLayout layout, Hyperparameters settings, long learned) {
+  static boolean isAllowed(NetworkLayout layout, Hyperparameters settings, long learned) {
     return layout.model() == ModelType.MLP
         && layout.classifiesPictures()
         && learned >= FIRST_ITERATION

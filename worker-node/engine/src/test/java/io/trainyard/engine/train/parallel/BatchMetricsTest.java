@@ -18,13 +18,13 @@ class BatchMetricsTest {
 
   @Test
   void aShareWithoutAScoreCountsOnlyForTheLoss() {
-    ShareMetrics unscored = ShareMetrics.ofLosses(new double[] {0});
+    ShardMetrics unscored = ShardMetrics.ofLosses(new double[] {0});
 
     assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))
         .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(0.5)));
   }
 
-  private static ShareMetrics share(double loss, double accuracy) {
-    return new ShareMetrics(new double[] {loss}, new double[] {accuracy}, ScoreMetric.ACCURACY);
+  private static ShardMetrics share(double loss, double accuracy) {
+    return new ShardMetrics(new double[] {loss}, new double[] {accuracy}, ScoreMetric.ACCURACY);
   }
 }

@@ -16,7 +16,7 @@ class RoundTest {
     for (int size = 1; size <= 9; size++) {
       int items = size;
       int[] starts =
-          IntStream.rangeClosed(0, shares).map(share -> round.shareStart(items, share)).toArray();
+          IntStream.rangeClosed(0, shares).map(share -> round.shardStart(items, share)).toArray();
 
       assertThat(starts).isSorted().startsWith(0).endsWith(items);
     }
@@ -27,7 +27,7 @@ class RoundTest {
     Round round = new Round(1, 0, List.of(96, 32), List.of(0.001), false);
 
     assertThat(round.fraction(1)).isEqualTo(0.25);
-    assertThat(IntStream.of(128, 8, 1).map(items -> round.shareStart(items, 1)))
+    assertThat(IntStream.of(128, 8, 1).map(items -> round.shardStart(items, 1)))
         .containsExactly(96, 6, 1);
   }
 }

@@ -34,6 +34,6 @@ class StepMergingTest {
     var settings = new Hyperparameters(1, batch, rate, 1, Map.of("optimizer", optimizer));
     var layout = NetworkLayout.of(model, ItemShape.of(side, side), 10, settings);
 
-    assertThat(StepMerging.suits(layout, settings, learned)).isEqualTo(suits);
+    assertThat(StepMerging.isAllowed(layout, settings, learned)).isEqualTo(suits);
   }
 }

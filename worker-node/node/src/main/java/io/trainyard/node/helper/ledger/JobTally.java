@@ -21,11 +21,11 @@ public final class JobTally {
   }
 
   public void count(String kind, String worker) {
-    ledger.meet(worker);
+    ledger.register(worker);
     counts.merge(new Done(kind, worker), 1, Integer::sum);
   }
 
-  public void addOwnTime(String kind, double nanos) {
+  public void addOwnerTime(String kind, double nanos) {
     ownNanos.merge(kind, nanos, Double::sum);
   }
 
@@ -35,7 +35,7 @@ public final class JobTally {
   }
 
   /** Enters the jobs in the ledger, with the time that all of them have taken. */
-  public void book(long elapsed) {
+  public void writeToLedger(long elapsed) {
     Map<String, Double> work = new HashMap<>();
     counts.forEach(
         (done, count) ->

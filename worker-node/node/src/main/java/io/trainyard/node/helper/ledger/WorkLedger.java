@@ -27,7 +27,7 @@ public final class WorkLedger {
     double work;
     @Nullable Double savedSeconds;
     @Nullable Double linkMegabits;
-    @Nullable Release released;
+    @Nullable HelperReleaseReason released;
 
     Entry(String computer) {
       this.computer = computer;
@@ -42,7 +42,7 @@ public final class WorkLedger {
     this.owner = owner;
     this.computerOf = computerOf;
     this.log = log;
-    meet(owner);
+    register(owner);
   }
 
   public String owner() {
@@ -50,7 +50,7 @@ public final class WorkLedger {
   }
 
   /** Lists the computer of a worker, even if it comes to do nothing. */
-  public void meet(String worker) {
+  public void register(String worker) {
     var unused = entry(worker);
   }
 
@@ -71,11 +71,11 @@ public final class WorkLedger {
     }
   }
 
-  public void setLink(String worker, double megabits) {
+  public void setBandwidth(String worker, double megabits) {
     entry(worker).linkMegabits = megabits;
   }
 
-  public void release(String worker, Release why) {
+  public void recordRelease(String worker, HelperReleaseReason why) {
     Entry entry = entry(worker);
     if (why != entry.released) {
       entry.released = why;
@@ -97,7 +97,7 @@ public final class WorkLedger {
 
   private ComputerWork view(Entry entry) {
     double share = entry.work == 0 ? 0 : entry.work / 1e9 / seconds();
-    Release why = entry.released;
+    HelperReleaseReason why = entry.released;
     String failure = why != null && why.isFailure() ? why.name() : null;
     String released = why == null ? null : failure == null ? why.name() : "UNRELIABLE";
     return new ComputerWork(

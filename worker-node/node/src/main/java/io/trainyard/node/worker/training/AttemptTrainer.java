@@ -8,12 +8,12 @@ import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.node.helper.AdaptiveHelpers;
+import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.HelperAnswers;
+import io.trainyard.node.helper.FixedHelpers;
+import io.trainyard.node.helper.HelperPredictions;
 import io.trainyard.node.helper.JobBoard;
-import io.trainyard.node.helper.RemoteFolds;
-import io.trainyard.node.helper.RemoteHelpers;
-import io.trainyard.node.helper.SharedData;
+import io.trainyard.node.helper.OwnerFoldJobs;
 import io.trainyard.node.helper.WorkerLimit;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
@@ -30,7 +30,7 @@ record AttemptTrainer(
     TrainingControl control) {
   private static final Trainer TRAINER = new Trainer(System::nanoTime);
 
-  TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperAnswers answers)
+  TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperPredictions answers)
       throws IOException {
     if (job.hyperparameters().folds() > 1) {
       return trainFolds(job, listener);
@@ -39,19 +39,19 @@ record AttemptTrainer(
     WorkerExchange exchange = resources.exchange();
     ExchangeKeys keys = new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt());
     if (limit.fixed()) {
-      try (RemoteHelpers helpers =
-          new RemoteHelpers(
+      try (FixedHelpers helpers =
+          new FixedHelpers(
               exchange,
               keys,
-              limit.most(),
+              limit.max(),
               ledger,
-              SharedData.of(job),
+              BatchingConfig.of(job),
               reporter::workersMeasured,
               System::nanoTime)) {
         return train(job, listener, helpers);
       }
     }
-    if (limit.most() == 1 || !exchange.reachesOthers()) {
+    if (limit.max() == 1 || !exchange.reachesOthers()) {
       return train(job, listener, HelperWorkers.NONE);
     }
     try (AdaptiveHelpers helpers =
@@ -59,7 +59,7 @@ record AttemptTrainer(
             exchange,
             keys,
             job,
-            limit.most(),
+            limit.max(),
             answers,
             ledger,
             reporter::workersAdapted,
@@ -84,7 +84,7 @@ record AttemptTrainer(
     try (FoldWorkers workers =
         !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
             ? FoldWorkers.local(learner)
-            : new RemoteFolds(
+            : new OwnerFoldJobs(
                 board.ofFolds(), learner, ledger, reporter::workersMeasured, System::nanoTime)) {
       return TRAINER.trainFolds(
           job, listener, control::isStopRequested, control::pendingSteering, learner, workers);
@@ -94,10 +94,10 @@ record AttemptTrainer(
   private WorkerLimit limit(TrainingJob job) {
     Integer wanted = wantedWorkers();
     WorkerLimit limit = WorkerLimit.of(wanted, job);
-    if (wanted != null && limit.most() < wanted) {
+    if (wanted != null && limit.max() < wanted) {
       reporter.warn(
           "learns on "
-              + limit.most()
+              + limit.max()
               + " of "
               + wanted
               + " workers: each needs an item of a batch, and room in Redis for its network");

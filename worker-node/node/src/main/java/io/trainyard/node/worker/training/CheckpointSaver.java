@@ -69,7 +69,7 @@ final class CheckpointSaver {
     this.meters = resources.meters();
     this.failures = meters.counter(MetricNames.CHECKPOINTS_FAILED);
     this.onSaved = onSaved;
-    if (resources.computers().isThisOneJoined()) {
+    if (resources.computers().isJoinedComputer()) {
       schedule.assumeCost(COST_WHEN_JOINED);
     } else if (provenance.hyperparameters().folds() > 1) {
       schedule.assumeCost(COST_WITH_FOLDS);

@@ -6,7 +6,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.helper.ComputerNames;
-import io.trainyard.node.helper.CurrentHelp;
+import io.trainyard.node.helper.CurrentHelperSession;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
 import io.trainyard.node.helper.RunToHelp;
@@ -38,10 +38,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private final TrainingResources resources;
   private final String device;
   private final Predicate<String> neighbourWorksFor;
-  private final WorkMeter work;
+  private final UtilizationMeter work;
   private final BusyTime busy = new BusyTime(System::nanoTime);
   private final ExecutorService thread = Executors.newSingleThreadExecutor(this::newThread);
-  private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
+  private final CurrentHelperSession help =
+      new CurrentHelperSession(this::helperSession, thread, System::nanoTime);
 
   /**
    * What all trainings of this worker share.
@@ -71,7 +72,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     this.resources = resources;
     this.device = device(engine);
     LinkMeter link = resources.exchange().link().orElseGet(() -> new LinkMeter(System::nanoTime));
-    this.work = new WorkMeter(busy::nanos, link, System::nanoTime);
+    this.work = new UtilizationMeter(busy::nanos, link, System::nanoTime);
     engine.warnings().forEach(LOG::warn);
   }
 
@@ -113,13 +114,13 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
         resources.workerId(),
         resources.exchange(),
         HelperTraining.inEngine(datasets, System::nanoTime),
-        datasets.jobHelp(run),
+        datasets.jobRunner(run),
         System::nanoTime);
   }
 
   @Override
   public TrainingSession start(AttemptSpec attemptSpec, TrainingSessionListener listener) {
-    help.end();
+    help.stop();
     EngineTrainingSession session = new EngineTrainingSession(attemptSpec, listener, resources);
     thread.execute(session);
     return session;
@@ -129,7 +130,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   @Override
   public void close() {
     boolean helping = help.isActive();
-    help.end();
+    help.stop();
     thread.shutdown();
     if (helping && !ExecutorShutdown.await(thread, Duration.ofSeconds(1))) {
       LOG.info("the helper did not leave in time; the run's own worker will notice");

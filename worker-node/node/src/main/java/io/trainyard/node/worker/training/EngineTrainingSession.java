@@ -8,8 +8,8 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
@@ -17,7 +17,7 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.HelperAnswers;
+import io.trainyard.node.helper.HelperPredictions;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
@@ -157,7 +157,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
     ModelProvenance submitted = prepared.provenance();
     if (submitted.hyperparameters().fineTunes()) {
-      TuningData.checkWorker(
+      FineTuningData.requireSuitableWorker(
           submitted, prepared.manifest(), resources, attemptSpec.checkpoints().isEmpty());
     }
     long start = System.nanoTime();
@@ -174,8 +174,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
 
   private SessionOutcome fineTune(Prepared prepared, TrainingJob frozen, long loadStart)
       throws IOException {
-    try (TuningData data =
-            TuningData.open(
+    try (FineTuningData data =
+            FineTuningData.open(
                 prepared.provenance(),
                 resources,
                 List.of(Split.values()),
@@ -271,12 +271,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     boolean mayGetHelp =
         resources.exchange().reachesOthers() && !Objects.equals(attemptSpec.spec().workers(), 1);
-    HelperAnswers answers =
-        new HelperAnswers(
+    HelperPredictions answers =
+        new HelperPredictions(
             resources.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             job,
-            maker.wanted(),
+            maker.wantedPredictions(),
             System::nanoTime);
     AttemptTrees trees = new AttemptTrees(job, board, mayGetHelp, ledger, reporter, control);
     TrainingOutcome outcome;
@@ -327,7 +327,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelSaver.Candidate candidate, DataChanges changes, DatasetLabels labels, double loadSeconds)
       throws IOException {
     ModelAssessor assessor =
-        new ModelAssessor(curve, resources.weights(), changes, candidate.known(), labels);
+        new ModelAssessor(
+            curve, resources.weights(), changes, candidate.helperPredictions(), labels);
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {
       RunResult result =

@@ -29,7 +29,7 @@ import io.trainyard.engine.train.TrainingOutcome.Finished;
 import io.trainyard.engine.tuning.FinalItems;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.node.choice.FoldChoice;
-import io.trainyard.node.helper.HelperAnswers;
+import io.trainyard.node.helper.HelperPredictions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -48,7 +48,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   /** False if the kept network validates at least as well as one that beat the frozen encoder. */
   private final boolean mayKeepFrozen;
 
-  private final TuningData data;
+  private final FineTuningData data;
   private final FinalItems finalItems;
   private final RunReporter reporter;
   private final TrainingControl control;
@@ -68,7 +68,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
       DatasetManifest manifest,
       TrainingJob frozen,
       boolean continuesModel,
-      TuningData data,
+      FineTuningData data,
       RunReporter reporter,
       TrainingControl control) {
     this.submitted = submitted;
@@ -111,13 +111,13 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   }
 
   @Override
-  public HelperAnswers.Wanted wanted() {
-    return new HelperAnswers.Wanted(
+  public HelperPredictions.Wanted wantedPredictions() {
+    return new HelperPredictions.Wanted(
         epochs -> finalItems.size(), data.encoder().outputRowSize(), TunableEncoder.ITEMS_AT_ONCE);
   }
 
   @Override
-  public void beforeTest(HelperAnswers ofHelpers) {
+  public void beforeTest(HelperPredictions ofHelpers) {
     finalItems.takeFrom(index -> ofHelpers.of(index, 1).map(rows -> rows.get(0)));
     reporter.info("trains the model with the frozen encoder, to compare both");
     long folds =
@@ -146,7 +146,8 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   /** Returns the better of the two models. */
   @Override
-  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions ofHelpers) throws IOException {
+  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions ofHelpers)
+      throws IOException {
     Finished other = Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
     choice.start();
     Finding verdict =

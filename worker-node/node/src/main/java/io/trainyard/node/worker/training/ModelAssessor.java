@@ -4,9 +4,9 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
-import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.engine.assessment.TrainingPredictions;
@@ -32,7 +32,7 @@ record ModelAssessor(
     ValidationLossCurve curve,
     WeightsSource weights,
     DataChanges changes,
-    TrainingPredictions known,
+    TrainingPredictions helperPredictions,
     DatasetLabels labels) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
@@ -82,7 +82,10 @@ record ModelAssessor(
 
   /** The model as it is if that fails; its predictions then have no mark. */
   static TrainedModel safeguard(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, TrainingControl control) {
+      TrainedModel model,
+      TrainingJob job,
+      List<HeldOutPrediction> heldOut,
+      TrainingControl control) {
     try {
       return ModelCalibrator.addTo(model, job, heldOut, () -> step(control));
     } catch (TrainingStoppedException e) {
@@ -95,10 +98,13 @@ record ModelAssessor(
 
   /** Empty if that fails: the hours of a training are worth more than their assessment. */
   private Optional<Assessor.Result> ofHeldOut(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, TrainingControl control) {
+      TrainedModel model,
+      TrainingJob job,
+      List<HeldOutPrediction> heldOut,
+      TrainingControl control) {
     try {
       return Assessor.assess(
-          new FinishedTraining(model, job, heldOut, known, labels, () -> step(control)),
+          new FinishedTraining(model, job, heldOut, helperPredictions, labels, () -> step(control)),
           curve,
           changes);
     } catch (TrainingStoppedException e) {

@@ -5,17 +5,17 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome.Finished;
-import io.trainyard.node.helper.HelperAnswers;
+import io.trainyard.node.helper.HelperPredictions;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 
 /** Turns the end of an attempt's training into its model. For the training thread. */
 interface ModelMaker {
   /** What helpers can answer after the last epoch. */
-  HelperAnswers.Wanted wanted();
+  HelperPredictions.Wanted wantedPredictions();
 
   /** Work that needs no helper belongs here, because they have just begun to answer. */
-  default void beforeTest(HelperAnswers ofHelpers) {}
+  default void beforeTest(HelperPredictions ofHelpers) {}
 
   /** The caller releases the model. */
   ModelSaver.Candidate make(Finished finished, TrainingPredictions ofHelpers) throws IOException;
@@ -23,8 +23,8 @@ interface ModelMaker {
   /** The model is what the job has trained. */
   record Plain(ModelProvenance submitted, TrainingJob job) implements ModelMaker {
     @Override
-    public HelperAnswers.Wanted wanted() {
-      return HelperAnswers.Wanted.of(job);
+    public HelperPredictions.Wanted wantedPredictions() {
+      return HelperPredictions.Wanted.of(job);
     }
 
     @Override

@@ -44,7 +44,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
       TrainedModel model,
       TrainingJob job,
       TrainingOutcome.Finished finished,
-      TrainingPredictions known,
+      TrainingPredictions helperPredictions,
       double choiceSeconds,
       UnaryOperator<Assessment> completion) {}
 

@@ -18,12 +18,12 @@ import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.embedding.StoredEmbeddings;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.FoldHelp;
 import io.trainyard.node.helper.HelpStoppedException;
-import io.trainyard.node.helper.HelperDatasetInfo;
+import io.trainyard.node.helper.HelperDataset;
+import io.trainyard.node.helper.HelperFoldJobs;
 import io.trainyard.node.helper.JobBoard;
-import io.trainyard.node.helper.JobHelp;
 import io.trainyard.node.helper.JobHelper;
+import io.trainyard.node.helper.PostedJobRunner;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.SharedJobs;
 import io.trainyard.node.helper.TreeJobs;
@@ -37,7 +37,7 @@ import java.util.function.Function;
 
 /** Opens the dataset of a run, as it is or encoded, for its owner and its helpers. */
 record RunDatasets(EngineTrainingBackend.TrainingResources resources)
-    implements HelperDatasetInfo.Loader {
+    implements HelperDataset.Loader {
 
   /** Reads nothing yet. */
   EncodedDataset encoded(
@@ -59,9 +59,9 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         JobBoard.CLAIM_TIME);
   }
 
-  JobHelp jobHelp(RunToHelp run) {
+  PostedJobRunner jobRunner(RunToHelp run) {
     JobBoard board = board(run.runId(), run.attempt());
-    List<JobHelp> kinds = new ArrayList<>(List.of(encodingHelp(run)));
+    List<PostedJobRunner> kinds = new ArrayList<>(List.of(encodingHelp(run)));
     // Trees come before folds, whose networks must cross the link.
     if (run.spec().hyperparameters().trees()) {
       Function<Runnable, TreeTrainer> loader = step -> new TreeTrainer(job(run, step));
@@ -70,7 +70,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     if (run.spec().hyperparameters().folds() > 1) {
       Function<Runnable, FoldTrainer> loader =
           step -> new FoldTrainer(job(run, step), resources.workerId(), System::nanoTime);
-      kinds.add(help(run, board.ofFolds(), own -> new FoldHelp(own, loader, System::nanoTime)));
+      kinds.add(
+          help(run, board.ofFolds(), own -> new HelperFoldJobs(own, loader, System::nanoTime)));
     }
     return stopped -> {
       BooleanSupplier announcing =
@@ -79,7 +80,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
             return stopped.getAsBoolean();
           };
       announce();
-      return kinds.stream().anyMatch(kind -> kind.workOffJobs(announcing));
+      return kinds.stream().anyMatch(kind -> kind.runPostedJobs(announcing));
     };
   }
 
@@ -87,7 +88,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     resources.computers().announce(System.nanoTime());
   }
 
-  private static JobHelp help(RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
+  private static PostedJobRunner help(
+      RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
     return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board), System::nanoTime);
   }
 
@@ -110,7 +112,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         .withGroups(resources.data().groups(items.manifest(), retry));
   }
 
-  private JobHelp encodingHelp(RunToHelp run) {
+  private PostedJobRunner encodingHelp(RunToHelp run) {
     return new JobHelper(
         board(run.runId(), run.attempt()),
         run.spec().workers(),
@@ -126,7 +128,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   @Override
-  public HelperDatasetInfo load(RunToHelp run, int window, BooleanSupplier stopped) {
+  public HelperDataset load(RunToHelp run, int window, BooleanSupplier stopped) {
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     ModelProvenance submitted = provenance(run, manifest);
     LoadProgressListener progress =
@@ -147,21 +149,21 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
                 () ->
                     new IllegalStateException(
                         "the dataset does not fit into this worker's memory"));
-    return new HelperDatasetInfo(submitted.layout(), training);
+    return new HelperDataset(submitted.layout(), training);
   }
 
-  private HelperDatasetInfo forFineTuning(
+  private HelperDataset forFineTuning(
       ModelProvenance run, DatasetManifest manifest, Runnable step) {
     try {
-      TuningData.checkWorker(run, manifest, resources, /* endsRun= */ false);
-      TuningData data =
-          TuningData.open(
+      FineTuningData.requireSuitableWorker(run, manifest, resources, /* endsRun= */ false);
+      FineTuningData data =
+          FineTuningData.open(
               run,
               resources,
               List.of(Split.TRAINING, Split.TEST),
               chunks(manifest, Optional.empty()),
               step);
-      return new HelperDatasetInfo(
+      return new HelperDataset(
           run.layout(),
           data.positions(Split.TRAINING),
           Network.fineTuning(data.encoder()),

@@ -10,14 +10,14 @@ class JobTallyTest {
   void aHelperGetsTheOwnersTimeForEachKindLessTheWaiting() {
     WorkLedger ledger = new WorkLedger("desk/1", worker -> worker.split("/", -1)[0], line -> {});
     JobTally tally = new JobTally(ledger);
-    tally.addOwnTime("long", 9e9);
+    tally.addOwnerTime("long", 9e9);
     tally.count("long", "desk/1");
-    tally.addOwnTime("short", 1e9);
+    tally.addOwnerTime("short", 1e9);
     tally.count("short", "desk/1");
     tally.count("long", "laptop/1");
     tally.count("long", "laptop/2");
 
-    tally.book(12_000_000_000L);
+    tally.writeToLedger(12_000_000_000L);
 
     assertThat(ledger.computers())
         .map(work -> work.computer() + " " + ComputerWorkText.PLAIN.of(work))

@@ -1,0 +1,31 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The training loss and score of each iteration of one share, measured before its step. They are
+ * arrays, because they travel with each result.
+ *
+ * @param scores NaN where none was measured
+ * @param metric of the scores; null if there are none
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record ShardMetrics(double[] losses, double[] scores, @Nullable ScoreMetric metric) {
+  /** The metrics of a share without scores. */
+  public static ShardMetrics ofLosses(double[] losses) {
+    double[] scores = new double[losses.length];
+    Arrays.fill(scores, Double.NaN);
+    return new ShardMetrics(losses, scores, null);
+  }
+
+  public double meanLoss() {
+    return Arrays.stream(losses).average().orElse(Double.NaN);
+  }
+
+  @Nullable Score scoreAt(int iteration) {
+    return metric == null || Double.isNaN(scores[iteration]) ? null : metric.of(scores[iteration]);
+  }
+}

@@ -1,0 +1,48 @@
+package io.trainyard.engine.train.parallel;
+
+import io.trainyard.contract.run.WorkerCountChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How many workers learn each round, and when their number changed. Not thread-safe. */
+public final class WorkerCountHistory {
+  private final HelperWorkers helpers;
+  private final List<WorkerCountChange> changes;
+
+  /**
+   * @param earlier the changes in earlier attempts
+   */
+  public WorkerCountHistory(HelperWorkers helpers, List<WorkerCountChange> earlier) {
+    this.helpers = helpers;
+    this.changes = new ArrayList<>(earlier);
+  }
+
+  /**
+   * Decides with how many workers the next round is learned.
+   *
+   * @param learned iterations learned so far, over all epochs and attempts
+   */
+  public int chooseForNextRound(long learned) {
+    int next = helpers.shardCountOfNextRound(learned == 0 ? 0 : current());
+    record(learned, next);
+    return next;
+  }
+
+  /** Notes how many workers learn the iterations after the learned ones. */
+  public void record(long learned, int next) {
+    // A round that was stopped has learned nothing with its number.
+    changes.removeIf(change -> change.iteration() > learned);
+    if (next != current()) {
+      changes.add(new WorkerCountChange(learned + 1, next));
+    }
+  }
+
+  private int current() {
+    return changes.isEmpty() ? 1 : changes.get(changes.size() - 1).workers();
+  }
+
+  /** Each change of the number; empty if it was always one. */
+  public List<WorkerCountChange> changes() {
+    return List.copyOf(changes);
+  }
+}

@@ -1,0 +1,18 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.engine.train.TrainingJob;
+
+/**
+ * How the owner of an attempt reads the training items.
+ *
+ * @param shuffleWindow the number of chunks that it shuffles together; 0 if it holds and shuffles
+ *     all. It depends on the owner's memory, and helpers need the same to get the same order
+ */
+public record BatchingConfig(int batchSize, int shuffleWindow) {
+  public static BatchingConfig of(TrainingJob job) {
+    return new BatchingConfig(
+        job.hyperparameters().batchSize(),
+        job.training() instanceof StreamedSplitData streamed ? streamed.window() : 0);
+  }
+}

@@ -1,0 +1,111 @@
+package io.trainyard.node.helper;
+
+import static io.trainyard.engine.archive.FloatArray.BLOCK;
+
+import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
+import io.trainyard.store.cache.WorkerExchange;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Floats in the exchange, in pieces, so that the heap holds only a few of them at a time.
+ *
+ * @param prefix of the pieces' keys
+ * @param length the number of floats
+ */
+record ExchangeArray(String prefix, int length) {
+  /** What a run may have in Redis at a time: 400 MB of the 512 MB that it has by default. */
+  static final long MAX_FLOATS = 100_000_000;
+
+  /**
+   * 260 kB. Such pieces stay in the processor's cache, and Netty and Redis reuse their buffers for
+   * them, whereas each large piece costs fresh memory.
+   */
+  private static final int SMALL_PIECE = 65_000;
+
+  /** 4 MB. */
+  private static final int LARGE_PIECE = 1_000_000;
+
+  /** Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
+  private static final int MAX_SMALL_PIECES = 32;
+
+  private static final int FLOATS_IN_FLIGHT = 4 * LARGE_PIECE;
+
+  Stream<String> keys() {
+    return IntStream.range(0, pieces()).mapToObj(this::key);
+  }
+
+  /** The keys that an array of any length up to this one's can have. */
+  Stream<String> possibleKeys() {
+    return IntStream.range(0, Math.max(pieces(), MAX_SMALL_PIECES)).mapToObj(this::key);
+  }
+
+  /** Copies floats from a position on to the start of an array. */
+  @FunctionalInterface
+  interface Source {
+    void get(int from, float[] into, int length);
+  }
+
+  void store(WorkerExchange exchange, Source values) {
+    float[] block = new float[BLOCK];
+    for (int piece = 0; piece < pieces(); piece++) {
+      byte[] bytes = new byte[bytesOf(piece)];
+      for (FloatBuffer floats = floats(bytes); floats.hasRemaining(); ) {
+        int count = Math.min(BLOCK, floats.remaining());
+        values.get(piece * pieceLength() + floats.position(), block, count);
+        floats.put(block, 0, count);
+      }
+      exchange.put(key(piece), bytes);
+      if ((piece + 1) % (FLOATS_IN_FLIGHT / pieceLength()) == 0) {
+        // Answered after the pieces have been stored, which would otherwise pile up in memory.
+        var unused = exchange.get(prefix);
+      }
+    }
+  }
+
+  /** Passes the floats on in order; returns false as soon as a piece is missing. */
+  boolean fetch(WorkerExchange exchange, ParameterSink into) {
+    float[] block = new float[BLOCK];
+    for (int piece = 0; piece < pieces(); piece++) {
+      Optional<byte[]> bytes = exchange.get(key(piece));
+      if (bytes.isEmpty() || bytes.get().length != bytesOf(piece)) {
+        return false;
+      }
+      for (FloatBuffer floats = floats(bytes.get()); floats.hasRemaining(); ) {
+        int first = piece * pieceLength() + floats.position();
+        int count = Math.min(BLOCK, floats.remaining());
+        floats.get(block, 0, count);
+        into.accept(first, block, count);
+      }
+    }
+    return true;
+  }
+
+  static void delete(WorkerExchange exchange, Stream<ExchangeArray> arrays) {
+    exchange.delete(arrays.flatMap(ExchangeArray::keys).toArray(String[]::new));
+  }
+
+  private int pieceLength() {
+    return length <= MAX_SMALL_PIECES * SMALL_PIECE ? SMALL_PIECE : LARGE_PIECE;
+  }
+
+  private int pieces() {
+    return (length + pieceLength() - 1) / pieceLength();
+  }
+
+  private int bytesOf(int piece) {
+    return Float.BYTES * Math.min(pieceLength(), length - piece * pieceLength());
+  }
+
+  private String key(int piece) {
+    return prefix + piece;
+  }
+
+  private static FloatBuffer floats(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
+  }
+}

@@ -1,0 +1,97 @@
+package io.trainyard.node.helper;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The helpers of an attempt, as their messages show them. Times are monotonic nanoseconds. Not
+ * thread-safe.
+ */
+final class FixedHelperRoster {
+  /** A helper that has been silent for so long counts as lost. */
+  static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A late helper gets no work for so long; twice as long after each further time. */
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+
+  private static final int MAX_DOUBLINGS = 5;
+
+  /** A helper that was late so often in a row does not count as one. */
+  private static final int MAX_LATE_ROUNDS = 3;
+
+  private final int wanted;
+  private final Map<String, Helper> helpers = new HashMap<>();
+
+  private record Helper(boolean ready, long seen, int late, long pausedUntil) {
+    boolean isPresent(long now) {
+      return now - seen < SILENCE_TIMEOUT.toNanos() && late < MAX_LATE_ROUNDS;
+    }
+
+    boolean canLearn(long now) {
+      return ready && now - seen < SILENCE_TIMEOUT.toNanos() && now >= pausedUntil;
+    }
+  }
+
+  /**
+   * Creates an empty roster.
+   *
+   * @param wanted the largest number of helpers that the run can use
+   */
+  FixedHelperRoster(int wanted) {
+    this.wanted = wanted;
+  }
+
+  /** Whether the run can use this helper, which has offered its help, beside the earlier ones. */
+  boolean needs(String worker, long now) {
+    List<String> present =
+        helpers.entrySet().stream()
+            .filter(entry -> entry.getValue().isPresent(now))
+            .sorted(
+                Comparator.comparing((Map.Entry<String, Helper> entry) -> !entry.getValue().ready())
+                    .thenComparing(Map.Entry::getKey))
+            .map(Map.Entry::getKey)
+            .limit(wanted)
+            .toList();
+    return present.contains(worker);
+  }
+
+  /** A message has arrived from a helper. */
+  void markSeen(String worker, boolean ready, long now) {
+    Helper known = helpers.getOrDefault(worker, new Helper(false, now, 0, now));
+    helpers.put(worker, new Helper(ready, now, known.late(), known.pausedUntil()));
+  }
+
+  /** A helper has delivered a share in time. */
+  void markOnTime(String worker, long now) {
+    helpers.put(worker, new Helper(true, now, 0, now));
+  }
+
+  /** A helper has not delivered its share in time. */
+  void markLate(String worker, long now) {
+    helpers.computeIfPresent(
+        worker,
+        (id, known) -> {
+          long pause = FIRST_PAUSE.toNanos() << Math.min(known.late(), MAX_DOUBLINGS);
+          return new Helper(known.ready(), known.seen(), known.late() + 1, now + pause);
+        });
+  }
+
+  /** A helper has left in an orderly way, so nobody waits for it. */
+  void remove(String worker) {
+    helpers.remove(worker);
+  }
+
+  /** The helpers that can learn a share now, the most reliable first. */
+  List<String> readyHelpers(long now) {
+    return helpers.entrySet().stream()
+        .filter(entry -> entry.getValue().canLearn(now))
+        .sorted(
+            Comparator.comparing((Map.Entry<String, Helper> entry) -> entry.getValue().late())
+                .thenComparing(Map.Entry::getKey))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}

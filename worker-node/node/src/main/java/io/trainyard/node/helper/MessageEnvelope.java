@@ -1,0 +1,77 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.store.cache.WorkerExchange;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A message with a payload. A list gets its JSON, a zero byte, the payload's id and length, and the
+ * first piece, which is all for most networks. Further pieces have keys of their own.
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record MessageEnvelope(HelperMessage message, byte[] payload) {
+  /** Takes 2 s at 2 Mbit/s, which is within the timeout of a request. */
+  private static final int PIECE = 500_000;
+
+  void send(WorkerExchange exchange, String list) {
+    long id = UUID.randomUUID().getLeastSignificantBits();
+    for (int from = PIECE; from < payload.length; from += PIECE) {
+      exchange.put(
+          key(list, id, from),
+          Arrays.copyOfRange(payload, from, Math.min(payload.length, from + PIECE)));
+      // Answered after the piece has been stored. Queued pieces would time out.
+      var unused = exchange.get(key(list, id, 0));
+    }
+    byte[] json = message.encode();
+    int first = Math.min(PIECE, payload.length);
+    ByteBuffer packet = ByteBuffer.allocate(json.length + 1 + Long.BYTES + Integer.BYTES + first);
+    packet.put(json).put((byte) 0).putLong(id).putInt(payload.length).put(payload, 0, first);
+    exchange.push(list, packet.array());
+  }
+
+  /** Also reads a message alone. The payload is empty if Redis has evicted a piece. */
+  static Optional<MessageEnvelope> receive(
+      WorkerExchange exchange, String list, Duration patience) {
+    return exchange.pop(list, patience).map(packet -> read(exchange, list, packet));
+  }
+
+  private static MessageEnvelope read(WorkerExchange exchange, String list, byte[] packet) {
+    int end = 0;
+    while (end < packet.length && packet[end] != 0) {
+      end++;
+    }
+    return new MessageEnvelope(
+        HelperMessage.decode(Arrays.copyOf(packet, end)),
+        end == packet.length
+            ? new byte[0]
+            : fetch(exchange, list, ByteBuffer.wrap(packet).position(end + 1)));
+  }
+
+  private static byte[] fetch(WorkerExchange exchange, String list, ByteBuffer start) {
+    long id = start.getLong();
+    ByteBuffer payload = ByteBuffer.allocate(start.getInt()).put(start);
+    List<String> keys = new ArrayList<>();
+    while (payload.hasRemaining()) {
+      String key = key(list, id, payload.position());
+      Optional<byte[]> piece = exchange.get(key);
+      if (piece.isEmpty()) {
+        return new byte[0];
+      }
+      payload.put(piece.get());
+      keys.add(key);
+    }
+    if (!keys.isEmpty()) {
+      exchange.delete(keys.toArray(String[]::new));
+    }
+    return payload.array();
+  }
+
+  private static String key(String list, long id, int from) {
+    return list + ":" + id + ":" + from;
+  }
+}

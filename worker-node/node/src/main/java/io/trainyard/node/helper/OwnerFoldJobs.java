@@ -1,0 +1,142 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.engine.train.folds.FoldJob;
+import io.trainyard.engine.train.folds.FoldResult;
+import io.trainyard.engine.train.folds.FoldTrainer;
+import io.trainyard.engine.train.folds.FoldWorkers;
+import io.trainyard.node.helper.ledger.FoldThroughput;
+import io.trainyard.node.helper.ledger.WorkLedger;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Shares the jobs of an attempt's folds with free workers. For the training thread. */
+public final class OwnerFoldJobs implements FoldWorkers {
+  private final FoldStore store;
+  private final FoldTrainer learner;
+  private final JobOwner owner;
+  private final FoldThroughput contributions;
+  private final Consumer<RunWorkers> onMeasured;
+  private final LongSupplier nanoTime;
+  private final Map<String, FoldJob> open = new LinkedHashMap<>();
+  private final Set<String> stored = new HashSet<>();
+  private final Map<String, FoldResult> results = new LinkedHashMap<>();
+  private BooleanSupplier stopped = () -> false;
+
+  /**
+   * @param board that of the folds
+   * @param onMeasured receives what each worker has contributed lately
+   */
+  public OwnerFoldJobs(
+      JobBoard board,
+      FoldTrainer learner,
+      WorkLedger ledger,
+      Consumer<RunWorkers> onMeasured,
+      LongSupplier nanoTime) {
+    Jobs jobs = new Jobs();
+    this.store = board.foldStore();
+    this.learner = learner;
+    this.owner = new JobOwner(board, jobs, jobs, ledger, nanoTime);
+    this.contributions = new FoldThroughput(nanoTime);
+    this.onMeasured = onMeasured;
+    this.nanoTime = nanoTime;
+  }
+
+  @Override
+  public Optional<List<FoldResult>> finishSome(List<FoldJob> wanted, BooleanSupplier isStopped) {
+    stopped = isStopped;
+    open.clear();
+    wanted.forEach(job -> open.put(store.nameOf(job), job));
+    results.clear();
+    try {
+      long from = nanoTime.getAsLong();
+      updateStore();
+      contributions.addExchangeSince(from);
+      owner.finishAny(List.copyOf(open.keySet()));
+    } catch (HelpStoppedException e) {
+      return Optional.empty();
+    }
+    onMeasured.accept(
+        contributions.add(results.values().stream().map(FoldResult::report).toList()));
+    return Optional.of(List.copyOf(results.values()));
+  }
+
+  private void updateStore() {
+    List<String> obsolete = stored.stream().filter(name -> !open.containsKey(name)).toList();
+    obsolete.forEach(name -> owner.redis().run(() -> store.delete(name)));
+    obsolete.forEach(stored::remove);
+    open.forEach(
+        (name, job) -> {
+          if (!owner.redis().isPaused() && stored.add(name)) {
+            owner.redis().run(() -> store.putJob(job));
+          }
+        });
+  }
+
+  @Override
+  public void close() {
+    owner.clear();
+    open.clear();
+    updateStore();
+  }
+
+  /** The jobs as the owner does them: their results stay in its memory. */
+  private final class Jobs implements SharedJobs, JobOwner.Listener {
+    @Override
+    public boolean contains(String job) {
+      return open.containsKey(job);
+    }
+
+    @Override
+    public Optional<String> doneBy(String job) {
+      long from = nanoTime.getAsLong();
+      Optional<FoldResult> result =
+          owner.redis().query(() -> store.result(job)).orElse(Optional.empty());
+      contributions.addExchangeSince(from);
+      result.ifPresent(found -> results.put(job, found));
+      return result.map(found -> found.report().worker());
+    }
+
+    @Override
+    public void prepare(Runnable step) {
+      // The owner has loaded the dataset.
+    }
+
+    @Override
+    public int parallelism() {
+      return learner.jobsAtOnce();
+    }
+
+    @Override
+    public void run(List<String> names, Runnable step) {
+      List<FoldJob> jobs =
+          names.stream().map(name -> Objects.requireNonNull(open.get(name))).toList();
+      List<FoldResult> done =
+          HelperFoldJobs.train(learner, jobs, stopped, step, nanoTime)
+              .orElseThrow(HelpStoppedException::new);
+      for (int i = 0; i < names.size(); i++) {
+        results.put(names.get(i), done.get(i));
+      }
+    }
+
+    @Override
+    public void close() {
+      // The learner belongs to the training.
+    }
+
+    @Override
+    public void step() {
+      if (stopped.getAsBoolean()) {
+        throw new HelpStoppedException();
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.trainyard.node.helper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.parallel.AveragedState;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import io.trainyard.node.helper.ledger.WorkLedger;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FixedHelpersTest {
+  private static final ExchangeKeys KEYS = new ExchangeKeys("run", 1);
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final NetworkState NETWORK =
+      new NetworkState(FloatArray.of(new float[] {1, 2}), FloatArray.of(new float[] {3}), 7, 0);
+
+  private final InMemoryExchange exchange = new InMemoryExchange();
+
+  @Test
+  void aFixedNumberOfWorkersHoldsIfFewerExist() {
+    FixedHelpers helpers = helpers(8);
+    tell(new HelperMessage.Available("worker-2", true));
+
+    int shares = helpers.shardCountOfNextRound(0);
+
+    assertThat(shares).isEqualTo(8);
+    assertThat(helpers.startRound(round(shares), NETWORK)).isEqualTo(1);
+  }
+
+  @Test
+  void onlyAnswersToTheCurrentRoundCount() {
+    FixedHelpers helpers = ready(3);
+    helpers.startRound(round(3), NETWORK);
+    answer(1, 1, 10);
+    assertThat(parameter(helpers, 1)).contains(10f);
+
+    helpers.startRound(round(3), NETWORK);
+    answer(1, 2, 11);
+    answer(2, 1, 20);
+
+    assertThat(parameter(helpers, 2)).isEmpty();
+    assertThat(parameter(helpers, 1)).contains(20f);
+  }
+
+  @Test
+  void aResultThatRedisHasEvictedIsMissing() {
+    FixedHelpers helpers = ready(2);
+    helpers.startRound(round(2), NETWORK);
+    answer(1, 1, 10);
+
+    exchange.values.clear();
+
+    assertThat(parameter(helpers, 1)).isEmpty();
+  }
+
+  @Test
+  void theExchangeHoldsOnlyTheCurrentRoundAndNothingAtTheEnd() {
+    FixedHelpers helpers = ready(2);
+    helpers.startRound(round(2), NETWORK);
+    answer(1, 1, 10);
+
+    helpers.startRound(round(2), NETWORK);
+    assertThat(exchange.values.keySet()).hasSize(2).allMatch(key -> key.contains(":run:1:2:"));
+
+    helpers.close();
+    assertThat(exchange.values).isEmpty();
+  }
+
+  @Test
+  void theLossesOfADivergedShareArrive() {
+    FixedHelpers helpers = ready(2);
+    helpers.startRound(round(2), NETWORK);
+    double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
+    AveragedState result = new AveragedState(NETWORK);
+    KEYS.result(1, 1, result.length()).store(exchange, result::get);
+    tell(new HelperMessage.FixedShardResult("worker-2", 1, 1, ShardMetrics.ofLosses(losses)));
+
+    assertThat(
+            helpers
+                .awaitResult(1, PATIENCE, () -> false, (first, block, length) -> {})
+                .orElseThrow()
+                .losses())
+        .isEqualTo(losses);
+  }
+
+  private FixedHelpers helpers(int count) {
+    return new FixedHelpers(
+        exchange,
+        KEYS,
+        count,
+        new WorkLedger("worker-1", id -> id, line -> {}),
+        new BatchingConfig(32, 0),
+        workers -> {},
+        exchange.clock::get);
+  }
+
+  private static Round round(int shares) {
+    return new Round(1, 0, shares, Collections.nCopies(10, 0.001));
+  }
+
+  private FixedHelpers ready(int workers) {
+    FixedHelpers helpers = helpers(workers);
+    for (int worker = 2; worker <= workers; worker++) {
+      tell(new HelperMessage.Available("worker-" + worker, true));
+    }
+    helpers.shardCountOfNextRound(0);
+    return helpers;
+  }
+
+  /** The first parameter of a share's result. */
+  private static Optional<Float> parameter(FixedHelpers helpers, int share) {
+    FloatArray result = FloatArray.allocate(3);
+    return helpers
+        .awaitResult(share, PATIENCE, () -> false, result::put)
+        .map(metrics -> result.toArray()[0]);
+  }
+
+  private void tell(HelperMessage message) {
+    exchange.push(KEYS.ownerInbox(), message.encode());
+  }
+
+  private void answer(long round, int share, float parameter) {
+    AveragedState result =
+        new AveragedState(
+            new NetworkState(
+                FloatArray.of(new float[] {parameter, 0}), NETWORK.optimizerState(), 0, 0));
+    KEYS.result(round, share, result.length()).store(exchange, result::get);
+    tell(
+        new HelperMessage.FixedShardResult(
+            "worker-2", round, share, ShardMetrics.ofLosses(new double[10])));
+  }
+}
