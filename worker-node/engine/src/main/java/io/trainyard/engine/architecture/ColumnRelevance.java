@@ -29,12 +29,12 @@ final class ColumnRelevance {
 
   private ColumnRelevance(Batch sample, Target target) {
     this.items = sample.items();
-    this.outputs = Math.min(MAX_OUTPUTS, target.outputs());
+    this.outputs = Math.min(MAX_OUTPUTS, target.outputSize());
     this.residuals = new double[items * outputs];
-    float[] targets = new float[items * target.outputs()];
-    target.encode(sample, targets);
+    float[] targets = new float[items * target.outputSize()];
+    target.encodeTargets(sample, targets);
     for (int i = 0; i < targets.length; i++) {
-      residuals[i / target.outputs() * outputs + i % target.outputs() % outputs] += targets[i];
+      residuals[i / target.outputSize() * outputs + i % target.outputSize() % outputs] += targets[i];
     }
     subtractMeans(new byte[items], 1);
   }

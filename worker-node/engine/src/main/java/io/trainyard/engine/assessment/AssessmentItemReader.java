@@ -20,7 +20,7 @@ record AssessmentItemReader(FinishedTraining training) {
 
   /** An item with the values of its label. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
-  record Item(ItemPosition position, double[] label, float[] numbers) {
+  record Item(ItemPosition position, double[] label, float[] features) {
     int classIndex() {
       return (int) label[0];
     }
@@ -30,7 +30,7 @@ record AssessmentItemReader(FinishedTraining training) {
     return training.job().layout().itemShape().size();
   }
 
-  int mostKeptItems() {
+  int maxItemsInMemory() {
     return Math.max(1, MAX_KEPT_NUMBERS / itemSize());
   }
 
@@ -38,7 +38,7 @@ record AssessmentItemReader(FinishedTraining training) {
    * Hands on the first items of a split in batches. Stored splits are interleaved, so these are a
    * fair sample.
    */
-  void first(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
+  void readFirst(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
     Batch batch = newBatch(training.model().batchSize());
     try (ItemStream stream = training.job().split(split).inOrder()) {
       for (long next = 0; next < count && stream.next(batch); next += batch.items()) {
@@ -48,13 +48,13 @@ record AssessmentItemReader(FinishedTraining training) {
             IntStream.range(0, wanted)
                 .mapToObj(i -> item(batch, i, new ItemPosition(split, start + i)))
                 .toList());
-        training.step().run();
+        training.cancelCheck().run();
       }
     }
   }
 
   /** Reads each split at most once. */
-  Map<ItemPosition, Item> at(List<ItemPosition> positions) throws IOException {
+  Map<ItemPosition, Item> readAt(List<ItemPosition> positions) throws IOException {
     Map<ItemPosition, Item> items = new HashMap<>();
     List<ItemPosition> sorted = positions.stream().distinct().sorted(ItemPosition.IN_ORDER).toList();
     for (Split split : Split.values()) {
@@ -79,7 +79,7 @@ record AssessmentItemReader(FinishedTraining training) {
         }
         into.put(position, item(batch, 0, position));
         next = position.index() + 1;
-        training.step().run();
+        training.cancelCheck().run();
       }
     }
   }

@@ -25,7 +25,7 @@ public final class Assessor {
   private static final int MAX_TRAINING_ITEMS = 20_000;
 
   /** An assessment, and the answers on which its estimate rests. */
-  public record Result(Assessment assessment, StoredPredictions answers) {}
+  public record Result(Assessment assessment, StoredPredictions predictions) {}
 
   private Assessor() {}
 
@@ -33,10 +33,10 @@ public final class Assessor {
   public static Optional<Result> assess(
       FinishedTraining training, ValidationLossCurve curve, DataChanges changes) throws IOException {
     ItemPredictor networks = new ItemPredictor(training);
-    Scorer judge = training.judge();
+    Scorer judge = training.scorer();
     List<ScoredPrediction> heldOut =
         training.heldOut().stream()
-            .map(held -> judge.judge(held.position(), held.label(), held.answer()))
+            .map(held -> judge.score(held.position(), held.label(), held.outputs()))
             .toList();
     Optional<HeldOutEstimate> evidence =
         HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, networks, heldOut));
@@ -45,7 +45,7 @@ public final class Assessor {
         : Optional.of(
             new Result(
                 explain(training, networks, heldOut, evidence.get(), curve, changes),
-                StoredPredictions.of(training.job(), evidence.get().answers())));
+                StoredPredictions.of(training.job(), evidence.get().predictions())));
   }
 
   private static Assessment explain(
@@ -60,8 +60,8 @@ public final class Assessor {
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
     List<ScoredPrediction> learned =
         learned(training, trainingHeldOut ? ENOUGH_LEARNED : MAX_TRAINING_ITEMS);
-    Scorer judge = training.judge();
-    List<ScoredPrediction> worst = judge.worst(evidence.answers()).limit(MAX_MISTAKES).toList();
+    Scorer judge = training.scorer();
+    List<ScoredPrediction> worst = judge.worstMistakes(evidence.predictions()).limit(MAX_MISTAKES).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
     List<ScoredPrediction> judged =
         trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
@@ -69,7 +69,7 @@ public final class Assessor {
         ClassCentroids.reorder(
             training,
             judge
-                .doubtful(judged, heldOut)
+                .doubtfulLabels(judged, heldOut)
                 .filter(answer -> !training.isConfirmed(answer.position()))
                 .limit(MAX_DOUBTFUL_LABELS)
                 .toList());
@@ -77,26 +77,26 @@ public final class Assessor {
     return new Assessment(
         evidence.verdict(training, changes),
         new Findings(training, evidence, learned, curve).list(),
-        judge.classFigures(evidence.answers()),
-        judge.curve(evidence.answers()),
-        judge.points(evidence.answers()),
+        judge.classMetrics(evidence.predictions()),
+        judge.thresholdCurve(evidence.predictions()),
+        judge.scatterPoints(evidence.predictions()),
         PermutationImportance.of(training, networks),
         describer.describe(worst),
         describer.describe(doubtful),
         List.of(),
         /* verdict= */ null,
-        judge.confusion(evidence.answers()),
+        judge.confusionMatrix(evidence.predictions()),
         MemberScores.of(training, evidence),
         /* forecasts= */ List.of());
   }
 
   /** How many of its first training items a single network answers in its assessment. */
-  public static int learnedItems(TrainingJob job, int epochs) {
-    long count = learnedItems(MAX_TRAINING_ITEMS, FinishedTraining.passes(job, epochs, 1));
+  public static int trainingSampleSize(TrainingJob job, int epochs) {
+    long count = trainingSampleSize(MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
     return (int) Math.min(count, job.training().items());
   }
 
-  private static long learnedItems(int most, long passes) {
+  private static long trainingSampleSize(int most, long passes) {
     return Math.max(MIN_TRAINING_ITEMS, Math.min(most, passes / 2));
   }
 
@@ -105,11 +105,11 @@ public final class Assessor {
       throws IOException {
     ItemPredictor networks = ItemPredictor.withoutTrees(training);
     List<Network> all = training.model().networks();
-    long count = learnedItems(most, training.passes() / all.size());
+    long count = trainingSampleSize(most, training.forwardPassBudget() / all.size());
     List<ScoredPrediction> answers = new ArrayList<>();
     new AssessmentItemReader(training)
-        .first(
-            Split.TRAINING, count, items -> answers.addAll(networks.judgedUnlessKnown(all, items)));
+        .readFirst(
+            Split.TRAINING, count, items -> answers.addAll(networks.scoreTrainingItems(all, items)));
     return answers;
   }
 }

@@ -33,20 +33,20 @@ final class ClassCentroids {
   static List<ScoredPrediction> reorder(FinishedTraining training, List<ScoredPrediction> doubtful)
       throws IOException {
     AssessmentItemReader scan = new AssessmentItemReader(training);
-    int classes = training.job().layout().target().classes();
+    int classes = training.job().layout().target().classCount();
     long work = (long) doubtful.size() * classes * scan.itemSize();
-    if (!training.provenance().kind().hasClassCentres(training.job().layout().itemShape())
+    if (!training.provenance().kind().hasClassCentroids(training.job().layout().itemShape())
         || classes < 2
         || work == 0
-        || work > training.comparisons()
-        || doubtful.size() > scan.mostKeptItems()) {
+        || work > training.distanceBudget()
+        || doubtful.size() > scan.maxItemsInMemory()) {
       return doubtful;
     }
     Map<ItemPosition, AssessmentItemReader.Item> suspects =
-        scan.at(doubtful.stream().map(ScoredPrediction::position).toList());
+        scan.readAt(doubtful.stream().map(ScoredPrediction::position).toList());
     ClassCentroids centres = new ClassCentroids(classes, scan.itemSize());
     for (Split split : Split.values()) {
-      scan.first(
+      scan.readFirst(
           split,
           MAX_ITEMS,
           batch ->
@@ -83,8 +83,8 @@ final class ClassCentroids {
     items++;
     counts[item.classIndex()]++;
     for (int i = 0; i < total.length; i++) {
-      sums[item.classIndex()][i] += item.numbers()[i];
-      total[i] += item.numbers()[i];
+      sums[item.classIndex()][i] += item.features()[i];
+      total[i] += item.features()[i];
     }
   }
 
@@ -104,7 +104,7 @@ final class ClassCentroids {
     double ofItem = 0;
     double ofCentre = 0;
     for (int i = 0; counts[label] > 0 && i < total.length; i++) {
-      double number = item.numbers()[i] - total[i] / items;
+      double number = item.features()[i] - total[i] / items;
       double centre = sums[label][i] / counts[label] - total[i] / items;
       product += number * centre;
       ofItem += number * number;

@@ -27,7 +27,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
 
   /** From the answers of the model itself; needs at least one. */
   Estimate ofTestItems(List<ScoredPrediction> answers) {
-    return judge.estimate(answers, independentItems(answers));
+    return judge.estimate(answers, effectiveSampleSize(answers));
   }
 
   /**
@@ -37,7 +37,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
    *     epochs of the model are also chosen with more items than those of its held-out answers
    */
   Estimate ofFolds(List<ScoredPrediction> answers, double gain) {
-    Estimate single = judge.estimate(answers, independentItems(answers) / FOLD_DEPENDENCE);
+    Estimate single = judge.estimate(answers, effectiveSampleSize(answers) / FOLD_DEPENDENCE);
     boolean share = single.score().metric().isShare();
     return new Estimate(
             single.metric(),
@@ -56,7 +56,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
    * cluster-robust variance of the mean error over that of independent items. Half a bad group is
    * added as a pseudo-count, because a few groups without errors say little about the next one.
    */
-  double independentItems(List<ScoredPrediction> answers) {
+  double effectiveSampleSize(List<ScoredPrediction> answers) {
     double mean = SampleMean.errorOf(answers).value();
     List<List<ScoredPrediction>> groups =
         List.copyOf(
@@ -73,7 +73,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
             .mapToDouble(group -> square(group.size() * (SampleMean.errorOf(group).value() - mean)))
             .sum();
     double size = groups.stream().mapToDouble(group -> square(group.size())).sum() / answers.size();
-    double bad = 0.5 * judge.squaredErrorOfBadItem(mean);
+    double bad = 0.5 * judge.squaredErrorOfMistake(mean);
     double designEffect = (ofGroups + bad * size * size) / (ofItems + bad * size);
     // A small-sample correction, like Student's t: the variance of a few groups is uncertain.
     double caution = 1 + 4 * (1 - 1 / size) / groups.size();
@@ -89,7 +89,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
         answers.stream()
             .sorted(Comparator.comparing(answer -> groupOf.apply(answer.position())))
             .toList();
-    long count = Math.round(independentItems(answers));
+    long count = Math.round(effectiveSampleSize(answers));
     return LongStream.range(0, count)
         .mapToObj(at -> sorted.get((int) (at * sorted.size() / count)))
         .toList();

@@ -74,7 +74,7 @@ record ConservativeEstimate(
         && errorsOfOthers.length > 1
         && SampleMean.of(Arrays.stream(errorsOfOthers))
             .minus(SampleMean.of(Arrays.stream(errorsOfAdded)))
-            .isClearlyPositive();
+            .isSignificantlyPositive();
   }
 
   private List<ScoredPrediction> byFirstLabels(List<HeldOutPrediction> first, DataChanges changes) {
@@ -136,6 +136,6 @@ record ConservativeEstimate(
   }
 
   private ScoredPrediction judge(HeldOutPrediction one, double[] label) {
-    return judge.judge(one.position(), label, one.answer());
+    return judge.score(one.position(), label, one.outputs());
   }
 }

@@ -44,9 +44,9 @@ final class EnsembleGain {
       return USUAL_SAVING * (share ? SampleMean.errorOf(heldOut).value() : 1);
     }
     EnsembleGain gain = new EnsembleGain(training, answers);
-    long affordable = training.passes() / 8 / training.model().networks().size();
+    long affordable = training.forwardPassBudget() / 8 / training.model().networks().size();
     new AssessmentItemReader(training)
-        .first(Split.TEST, Math.max(MIN_ITEMS, Math.min(MAX_ITEMS, affordable)), gain::add);
+        .readFirst(Split.TEST, Math.max(MIN_ITEMS, Math.min(MAX_ITEMS, affordable)), gain::add);
     return gain.whole > 0
         ? Math.max(0, Math.min(MAX_GAIN_OF_ITEM * gain.items, gain.gained / gain.whole))
         : 0;
@@ -55,7 +55,7 @@ final class EnsembleGain {
   private void add(List<AssessmentItemReader.Item> batch) {
     List<List<float[]>> members =
         training.model().networks().stream()
-            .map(network -> answers.outputs(List.of(network), batch))
+            .map(network -> answers.predict(List.of(network), batch))
             .toList();
     for (int i = 0; i < batch.size(); i++) {
       int at = i;
@@ -64,9 +64,9 @@ final class EnsembleGain {
   }
 
   private void add(AssessmentItemReader.Item item, List<float[]> members) {
-    Scorer.Gain gain = training.judge().gainOfMean(item.position(), item.label(), members);
-    gained += gain.gained();
-    whole += gain.whole();
+    Scorer.Gain gain = training.scorer().ensembleGain(item.position(), item.label(), members);
+    gained += gain.improvement();
+    whole += gain.scale();
     items++;
   }
 }

@@ -72,8 +72,8 @@ final class Findings {
     this.training = training;
     this.evidence = evidence;
     this.curve = curve;
-    this.judge = training.judge();
-    this.heldOutError = SampleMean.errorOf(evidence.answers());
+    this.judge = training.scorer();
+    this.heldOutError = SampleMean.errorOf(evidence.predictions());
     this.learnedError = SampleMean.errorOf(learned);
   }
 
@@ -84,7 +84,7 @@ final class Findings {
     if (guesses) {
       rateTooHigh().ifPresent(found::add);
       found.add(
-          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.answers().size()));
+          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.predictions().size()));
     }
     sumsFallShort().ifPresent(found::add);
     pretrained().ifPresent(found::add);
@@ -95,12 +95,12 @@ final class Findings {
     if (proposes || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
       // The verdict rests on a proposed threshold, so that must not be among those that are cut.
       judge
-          .rareLabelMissed(evidence.answers(), evidence.estimate())
+          .rareLabelMissed(evidence.predictions(), evidence.estimate())
           .ifPresent(finding -> found.add(proposes ? 0 : found.size(), finding));
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {
-      judge.labelsConfused(evidence.answers()).ifPresent(found::add);
+      judge.labelsConfused(evidence.predictions()).ifPresent(found::add);
       FineTuningFindings.advice(training, errorLeft()).ifPresent(found::add);
     }
     // A fine-tuned model is assessed with only some of its training items.
@@ -115,8 +115,8 @@ final class Findings {
   /** With a rare class, a useful model can be about as accurate as guessing. */
   private boolean onlyGuesses() {
     return !evidence.estimate().beatsBaseline()
-        && !judge.followsTheLabels(
-            new ConfidenceIntervalEstimator(training::groupOf, judge).thinned(evidence.answers()));
+        && !judge.beatsChance(
+            new ConfidenceIntervalEstimator(training::groupOf, judge).thinned(evidence.predictions()));
   }
 
   private Optional<Finding> sumsFallShort() {
@@ -174,7 +174,7 @@ final class Findings {
     }
     Target target = training.job().layout().target();
     // Of the deviance of guessing, only a bound is known.
-    double gain = curve.recentGain(target.deviance().isPresent() ? 0 : target.guessingLoss());
+    double gain = curve.recentGain(target.deviance().isPresent() ? 0 : target.baselineLoss());
     if (gain > 0) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
@@ -236,12 +236,12 @@ final class Findings {
         ? Optional.empty()
         : Optional.of(
             FindingCode.MORE_DATA_WOULD_HELP.with(
-                Remedy.addData(), Math.toIntExact(training.learnedItems()), percent(saved)));
+                Remedy.addData(), Math.toIntExact(training.trainedItemCount()), percent(saved)));
   }
 
   /** The error of the model as a share of that of guessing. */
   private double errorLeft() {
-    return evidence.errorOfGuessing() > 0 ? heldOutError.value() / evidence.errorOfGuessing() : 0;
+    return evidence.baselineError() > 0 ? heldOutError.value() / evidence.baselineError() : 0;
   }
 
   /**
@@ -250,8 +250,8 @@ final class Findings {
    */
   private double gap() {
     SampleMean gap = heldOutError.minus(learnedError);
-    return gap.isClearlyPositive() && evidence.errorOfGuessing() > 0
-        ? gap.value() / evidence.errorOfGuessing()
+    return gap.isSignificantlyPositive() && evidence.baselineError() > 0
+        ? gap.value() / evidence.baselineError()
         : 0;
   }
 

@@ -53,7 +53,7 @@ public final class FineTuningFindings {
         ? Optional.of(
             FindingCode.FINE_TUNING_WOULD_HELP.with(
                 Remedy.fineTune(model.datasetId(), model.hyperparameters()),
-                Math.toIntExact(training.learnedItems())))
+                Math.toIntExact(training.trainedItemCount())))
         : Optional.empty();
   }
 
@@ -82,25 +82,25 @@ public final class FineTuningFindings {
   private static Optional<RareClass> rareClass(
       TrainingJob job, List<String> labels, StoredPredictions answers) {
     Target target = job.layout().target();
-    if (target.classes() != 2 || answers.answers().isEmpty()) {
+    if (target.classCount() != 2 || answers.answers().isEmpty()) {
       return Optional.empty();
     }
     List<ScoredPrediction> judged =
         answers.answers().stream().<ScoredPrediction>map(StoredPredictions.Entry::judged).toList();
     return Optional.ofNullable(
         target
-            .judge(labels, Calibration.NONE)
+            .scorer(labels, Calibration.NONE)
             .rareClass(judged, at -> job.groups().groupOf(at.split(), at.index())));
   }
 
   private static StoredPredictions judged(
       TrainingJob job, List<String> labels, List<HeldOutPrediction> answers) {
     Target target = job.layout().target();
-    Scorer judge = target.judge(labels, target.calibrate(answers));
+    Scorer judge = target.scorer(labels, target.calibrate(answers));
     return StoredPredictions.of(
         job,
         answers.stream()
-            .map(held -> judge.judge(held.position(), held.label(), held.answer()))
+            .map(held -> judge.score(held.position(), held.label(), held.outputs()))
             .toList());
   }
 

@@ -13,16 +13,16 @@ import java.util.List;
  * it. Work is counted, never timed, so that the same training gives the same model file.
  *
  * @param job has the items as the networks receive them
- * @param known what the network need not answer again
- * @param step called after each batch; it may throw to end the assessment
+ * @param knownPredictions what the network need not answer again
+ * @param cancelCheck called after each batch; it may throw to end the assessment
  */
 public record FinishedTraining(
     TrainedModel model,
     TrainingJob job,
     List<HeldOutPrediction> heldOut,
-    TrainingPredictions known,
+    TrainingPredictions knownPredictions,
     DatasetLabels labels,
-    Runnable step) {
+    Runnable cancelCheck) {
 
   /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
   private static final double PASSES_PER_LEARNED_ITEM = 3 / 20.0;
@@ -31,23 +31,23 @@ public record FinishedTraining(
   private static final double FREE_WORK = 1e9;
 
   public FinishedTraining(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step) {
-    this(model, job, heldOut, TrainingPredictions.NONE, new DatasetLabels(job, 0), step);
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck) {
+    this(model, job, heldOut, TrainingPredictions.NONE, new DatasetLabels(job, 0), cancelCheck);
   }
 
   ModelProvenance provenance() {
     return model.provenance();
   }
 
-  Scorer judge() {
-    return job.layout().target().judge(provenance().labels(), provenance().calibration());
+  Scorer scorer() {
+    return job.layout().target().scorer(provenance().labels(), provenance().calibration());
   }
 
   boolean hasFolds() {
     return model.networks().size() > 1;
   }
 
-  long learnedItems() {
+  long trainedItemCount() {
     return job.trainedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
@@ -60,11 +60,11 @@ public record FinishedTraining(
   }
 
   /** How often one item may go through one network. */
-  long passes() {
-    return passes(job, provenance().epochs(), model.networks().size());
+  long forwardPassBudget() {
+    return forwardPassBudget(job, provenance().epochs(), model.networks().size());
   }
 
-  static long passes(TrainingJob job, int epochs, int networks) {
+  static long forwardPassBudget(TrainingJob job, int epochs, int networks) {
     double learned = (double) job.training().items() * epochs * networks;
     return (long)
         Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameterCount());
@@ -73,7 +73,7 @@ public record FinishedTraining(
   /**
    * How many numbers a search for neighbours may compare; that is ten times slower than a network.
    */
-  long comparisons() {
-    return passes() * job.layout().parameterCount() / 10;
+  long distanceBudget() {
+    return forwardPassBudget() * job.layout().parameterCount() / 10;
   }
 }

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 /** The estimate of a model, with the answers on which it rests. */
 record HeldOutEstimate(
     Estimate estimate,
-    List<ScoredPrediction> answers,
+    List<ScoredPrediction> predictions,
     Function<List<ScoredPrediction>, Estimate> estimator) {
 
-  private HeldOutEstimate(Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> answers) {
-    this(estimator.apply(answers), answers, estimator);
+  private HeldOutEstimate(Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> predictions) {
+    this(estimator.apply(predictions), predictions, estimator);
   }
 
   /**
@@ -36,14 +36,14 @@ record HeldOutEstimate(
   }
 
   private HeldOutEstimate withDetails(FinishedTraining training) throws IOException {
-    RareClass rare = training.judge().rareClass(answers, training::groupOf);
+    RareClass rare = training.scorer().rareClass(predictions, training::groupOf);
     return new HeldOutEstimate(
-        estimate.withRare(rare).withSums(SumMeasurement.of(training, answers)), answers, estimator);
+        estimate.withRare(rare).withSums(SumMeasurement.of(training, predictions)), predictions, estimator);
   }
 
   private static Optional<HeldOutEstimate> chosen(
       FinishedTraining training, List<ScoredPrediction> all, double gain) {
-    ConfidenceIntervalEstimator estimator = new ConfidenceIntervalEstimator(training::groupOf, training.judge());
+    ConfidenceIntervalEstimator estimator = new ConfidenceIntervalEstimator(training::groupOf, training.scorer());
     if (training.job().trainsOnTestSplit()) {
       return Optional.of(new HeldOutEstimate(some -> estimator.ofFolds(some, gain), all));
     }
@@ -67,7 +67,7 @@ record HeldOutEstimate(
 
   /** The answers as the networks gave them. */
   List<HeldOutPrediction> heldOut(FinishedTraining training) {
-    Set<ItemPosition> judged = answers.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
+    Set<ItemPosition> judged = predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
     return training.heldOut().stream().filter(held -> judged.contains(held.position())).toList();
   }
 
@@ -79,12 +79,12 @@ record HeldOutEstimate(
     TrainingJob job = training.job();
     Estimate cautious =
         new ConservativeEstimate(
-                training.judge(),
+                training.scorer(),
                 estimator,
                 place -> job.groups().position(place.split(), place.index()),
                 split -> job.split(split).items(),
                 heldOut(training),
-                answers.stream()
+                predictions.stream()
                     .allMatch(answer -> job.isUnseenByAllNetworks(answer.position().split())))
             .of(changes)
             .withSums(estimate.sums());
@@ -97,7 +97,7 @@ record HeldOutEstimate(
   }
 
   /** The share of wrong answers, or the mean distance, of always guessing. */
-  double errorOfGuessing() {
+  double baselineError() {
     return estimate.score().metric().isShare() ? 1 - estimate.baseline() : estimate.baseline();
   }
 }

@@ -26,7 +26,7 @@ final class ItemDescriber {
   private final Map<ItemPosition, List<AssessedItem.Place>> similar = new HashMap<>();
 
   ItemDescriber(FinishedTraining training, List<List<ScoredPrediction>> lists) throws IOException {
-    this.judge = training.judge();
+    this.judge = training.scorer();
     ModelProvenance model = training.provenance();
     if (model.kind().offers(Encoder.Input.PICTURES, new ItemShape(model.itemShape()))) {
       List<ItemPosition> first =
@@ -34,7 +34,7 @@ final class ItemDescriber {
               .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))
               .map(ScoredPrediction::position)
               .toList();
-      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).at(first).values());
+      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).readAt(first).values());
       for (NearestNeighbours found : NearestNeighbours.of(training, pictures, SIMILAR)) {
         similar.put(
             found.item().position(),

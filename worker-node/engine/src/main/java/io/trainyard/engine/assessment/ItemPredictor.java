@@ -20,7 +20,7 @@ final class ItemPredictor {
   private final BiFunction<List<Network>, Batch, float[]> answers;
 
   ItemPredictor(FinishedTraining training) {
-    this(training, training.step());
+    this(training, training.cancelCheck());
   }
 
   /**
@@ -32,7 +32,7 @@ final class ItemPredictor {
 
   /** Leaves the trees out, which know their training items much better than a network does. */
   static ItemPredictor withoutTrees(FinishedTraining training) {
-    return new ItemPredictor(training, training.step(), TrainedModel::meanOutputs);
+    return new ItemPredictor(training, training.cancelCheck(), TrainedModel::meanOutputs);
   }
 
   private ItemPredictor(
@@ -44,14 +44,14 @@ final class ItemPredictor {
   }
 
   /** The mean outputs of some networks for each item, not calibrated. */
-  List<float[]> outputs(List<Network> networks, List<AssessmentItemReader.Item> items) {
-    int width = training.job().layout().target().outputs();
+  List<float[]> predict(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    int width = training.job().layout().target().outputSize();
     List<float[]> outputs = new ArrayList<>();
     for (int first = 0; first < items.size(); first += batch.capacity()) {
       batch.clear();
       items
           .subList(first, Math.min(items.size(), first + batch.capacity()))
-          .forEach(item -> batch.add(item.numbers()));
+          .forEach(item -> batch.add(item.features()));
       float[] flat = answers.apply(networks, batch);
       for (int i = 0; i < batch.items(); i++) {
         outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
@@ -61,24 +61,24 @@ final class ItemPredictor {
     return outputs;
   }
 
-  List<ScoredPrediction> judged(List<Network> networks, List<AssessmentItemReader.Item> items) {
-    return judge(items, outputs(networks, items));
+  List<ScoredPrediction> score(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    return judge(items, predict(networks, items));
   }
 
   /** For consecutive training items. */
-  List<ScoredPrediction> judgedUnlessKnown(List<Network> networks, List<AssessmentItemReader.Item> items) {
+  List<ScoredPrediction> scoreTrainingItems(List<Network> networks, List<AssessmentItemReader.Item> items) {
     return judge(
         items,
         training
-            .known()
+            .knownPredictions()
             .of(items.get(0).position().index(), items.size())
-            .orElseGet(() -> outputs(networks, items)));
+            .orElseGet(() -> predict(networks, items)));
   }
 
   private List<ScoredPrediction> judge(List<AssessmentItemReader.Item> items, List<float[]> outputs) {
-    Scorer judge = training.judge();
+    Scorer judge = training.scorer();
     return IntStream.range(0, items.size())
-        .mapToObj(i -> judge.judge(items.get(i).position(), items.get(i).label(), outputs.get(i)))
+        .mapToObj(i -> judge.score(items.get(i).position(), items.get(i).label(), outputs.get(i)))
         .toList();
   }
 }

@@ -25,20 +25,20 @@ final class LearningCurve {
    */
   static double savedError(FinishedTraining training) throws IOException {
     AssessmentItemReader scan = new AssessmentItemReader(training);
-    long affordable = training.comparisons() / scan.itemSize() / training.learnedItems();
+    long affordable = training.distanceBudget() / scan.itemSize() / training.trainedItemCount();
     List<AssessmentItemReader.Item> items = new ArrayList<>();
-    scan.first(
+    scan.readFirst(
         Split.TRAINING,
-        Math.min(affordable, Math.min(MAX_ITEMS, scan.mostKeptItems())),
+        Math.min(affordable, Math.min(MAX_ITEMS, scan.maxItemsInMemory())),
         items::addAll);
-    Scorer judge = training.judge();
+    Scorer judge = training.scorer();
     List<double[]> errors =
         NearestNeighbours.of(training, items, NEIGHBOURS).stream()
             .filter(found -> found.nearest().size() == NEIGHBOURS)
             .map(found -> errors(found, judge))
             .toList();
     SampleMean saved = SampleMean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
-    return errors.size() >= MIN_ITEMS && saved.isClearlyPositive()
+    return errors.size() >= MIN_ITEMS && saved.isSignificantlyPositive()
         ? saved.value() / SampleMean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
         : 0;
   }
@@ -47,7 +47,7 @@ final class LearningCurve {
   private static double[] errors(NearestNeighbours found, Scorer judge) {
     double[] label = found.item().label();
     return found.nearest().stream()
-        .mapToDouble(other -> judge.distance(label, other.label()))
+        .mapToDouble(other -> judge.labelDistance(label, other.label()))
         .toArray();
   }
 

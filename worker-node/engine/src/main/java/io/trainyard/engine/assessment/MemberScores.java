@@ -16,7 +16,7 @@ record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) 
   /** Empty for a model without trees. */
   static List<MemberScore> of(FinishedTraining training, HeldOutEstimate evidence) {
     List<HeldOutPrediction> answers =
-        evidence.heldOut(training).stream().filter(held -> !held.members().isEmpty()).toList();
+        evidence.heldOut(training).stream().filter(held -> !held.memberOutputs().isEmpty()).toList();
     return answers.isEmpty() ? List.of() : new MemberScores(training, answers).all();
   }
 
@@ -33,7 +33,7 @@ record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) 
 
   private MemberScore score(String name, int member, ToDoubleFunction<BlendedTrees> weight) {
     List<HeldOutPrediction> alone =
-        answers.stream().map(all -> all.withMembers(all.members().get(member), List.of())).toList();
+        answers.stream().map(all -> all.withOutputs(all.memberOutputs().get(member), List.of())).toList();
     double mean = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
     Target target = training.job().layout().target();
     // A member whose sum is too low would look better than the model.

@@ -35,9 +35,9 @@ final class NearestNeighbours {
     AssessmentItemReader scan = new AssessmentItemReader(training);
     List<NearestNeighbours> all = items.stream().map(item -> new NearestNeighbours(item, wanted)).toList();
     int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
-    long left = items.isEmpty() ? 0 : training.comparisons() / scan.itemSize() / items.size();
+    long left = items.isEmpty() ? 0 : training.distanceBudget() / scan.itemSize() / items.size();
     for (Split split : training.job().trainedSplits()) {
-      scan.first(split, left, batch -> offer(training, batch, all, groups));
+      scan.readFirst(split, left, batch -> offer(training, batch, all, groups));
       left -= training.job().split(split).items();
     }
     return all;
@@ -47,13 +47,13 @@ final class NearestNeighbours {
   private static void offer(
       FinishedTraining training, List<AssessmentItemReader.Item> others, List<NearestNeighbours> all, int[] groups) {
     int[] theirs = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
-    Points points = new Points(others.stream().map(AssessmentItemReader.Item::numbers).toList());
+    Points points = new Points(others.stream().map(AssessmentItemReader.Item::features).toList());
     ComputeThreads.shared()
         .forEach(
             groups.length,
             i -> {
               NearestNeighbours own = all.get(i);
-              float[] distances = points.squaredDistances(own.item.numbers());
+              float[] distances = points.squaredDistances(own.item.features());
               for (int other = 0; other < theirs.length; other++) {
                 if (theirs[other] != groups[i]) {
                   own.offer(others.get(other), distances[other]);

@@ -58,7 +58,7 @@ public final class PairedComparison {
    * @param added the positions of the items that the earlier version lacks
    * @param apart the positions of the items that no model learns
    */
-  public record History(List<StoredPredictions> others, IntPredicate added, IntPredicate apart) {
+  public record History(List<StoredPredictions> others, IntPredicate added, IntPredicate neverTrainedOn) {
     static final History NONE = new History(List.of(), at -> false, at -> false);
   }
 
@@ -168,7 +168,7 @@ public final class PairedComparison {
   private boolean isBetterApart() {
     List<Entry> untouched =
         before.answers().stream()
-            .filter(old -> history.apart.test(old.position()))
+            .filter(old -> history.neverTrainedOn.test(old.position()))
             .filter(old -> old.label().equals(later.getOrDefault(old.position(), old).label()))
             .toList();
     return new PairedComparison(new StoredPredictions(metric, untouched), after, History.NONE)

@@ -46,7 +46,7 @@ final class PermutationImportance {
     List<ItemPosition> positions = sample.stream().map(HeldOutPrediction::position).toList();
     this.training = training;
     this.answers = answers;
-    this.rows = positions.stream().map(new AssessmentItemReader(training).at(positions)::get).toList();
+    this.rows = positions.stream().map(new AssessmentItemReader(training).readAt(positions)::get).toList();
     this.rounds = rounds;
     List<Network> all = training.model().networks();
     for (int row = 0; row < sample.size(); row++) {
@@ -70,9 +70,9 @@ final class PermutationImportance {
       throws IOException {
     AssessmentItemReader scan = new AssessmentItemReader(training);
     List<InputRange> columns = training.provenance().kind().inputRanges(scan.itemSize());
-    long affordable = training.passes() / 2 / (columns.size() + 1);
+    long affordable = training.forwardPassBudget() / 2 / (columns.size() + 1);
     List<HeldOutPrediction> sample =
-        sample(training, Math.min(affordable, Math.min(MAX_ROWS, scan.mostKeptItems())));
+        sample(training, Math.min(affordable, Math.min(MAX_ROWS, scan.maxItemsInMemory())));
     if (columns.size() < 2 || sample.size() < MIN_ROWS) {
       return List.of();
     }
@@ -114,13 +114,13 @@ final class PermutationImportance {
       Arrays.setAll(added, row -> added[row] + (errors[row] - unshuffled[row]) / rounds);
     }
     SampleMean loss = SampleMean.of(Arrays.stream(added));
-    return new ColumnImportance(column.name(), loss.value(), 2 * loss.error());
+    return new ColumnImportance(column.name(), loss.value(), 2 * loss.standardError());
   }
 
   private static AssessmentItemReader.Item withCell(AssessmentItemReader.Item row, InputRange column, AssessmentItemReader.Item donor) {
-    float[] numbers = row.numbers().clone();
+    float[] numbers = row.features().clone();
     System.arraycopy(
-        donor.numbers(), column.from(), numbers, column.from(), column.to() - column.from());
+        donor.features(), column.from(), numbers, column.from(), column.to() - column.from());
     return new AssessmentItemReader.Item(row.position(), row.label(), numbers);
   }
 
@@ -142,11 +142,11 @@ final class PermutationImportance {
   private List<List<ScoredPrediction>> judged(
       List<List<Network>> groups, IntFunction<List<AssessmentItemReader.Item>> items) {
     if (ofFolds.isEmpty()) {
-      return List.of(answers.judged(groups.get(0), items.apply(0)));
+      return List.of(answers.score(groups.get(0), items.apply(0)));
     }
-    training.step().run();
+    training.cancelCheck().run();
     return ParallelInference.map(
         groups.stream().map(networks -> networks.get(0)).toList(),
-        fold -> ofFolds.get(fold).judged(groups.get(fold), items.apply(fold)));
+        fold -> ofFolds.get(fold).score(groups.get(fold), items.apply(fold)));
   }
 }

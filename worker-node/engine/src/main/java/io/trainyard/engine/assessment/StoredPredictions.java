@@ -45,7 +45,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
   }
 
   static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
-    boolean twoClasses = job.layout().target().classes() == 2;
+    boolean twoClasses = job.layout().target().classCount() == 2;
     ItemGroups groups = job.groups();
     return new StoredPredictions(
         job.layout().target().metric(),
@@ -56,7 +56,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
                         groups.position(answer.position().split(), answer.position().index()),
                         groups.groupOf(answer.position().split(), answer.position().index()),
                         answer.labelValues(),
-                        answer.answerValues(),
+                        answer.predictedValues(),
                         twoClasses ? (ScoredPrediction.ClassPrediction) answer : null))
             .toList());
   }
@@ -86,7 +86,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
   }
 
   /** With the positions and classes of a later version, where -1 stands for what it lacks. */
-  public StoredPredictions translated(IntUnaryOperator positions, IntUnaryOperator classes) {
+  public StoredPredictions remapped(IntUnaryOperator positions, IntUnaryOperator classes) {
     return new StoredPredictions(
         metric,
         answers.stream()
@@ -95,12 +95,12 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
                     new Entry(
                         positions.applyAsInt(answer.position),
                         answer.group,
-                        translated(answer.label, classes),
-                        translated(answer.answer, classes)))
+                        remapped(answer.label, classes),
+                        remapped(answer.answer, classes)))
             .toList());
   }
 
-  private List<Double> translated(List<Double> values, IntUnaryOperator classes) {
+  private List<Double> remapped(List<Double> values, IntUnaryOperator classes) {
     return metric.isShare()
         ? values.stream()
             .map(old -> (double) classes.applyAsInt(old.intValue()))

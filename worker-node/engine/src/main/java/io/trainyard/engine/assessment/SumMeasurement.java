@@ -41,15 +41,15 @@ final class SumMeasurement {
       return null;
     }
     SumMeasurement measurement = new SumMeasurement(target);
-    training.labels().forEachNumber(measurement::add, training.step());
+    training.labels().forEachNumber(measurement::add, training.cancelCheck());
     return measurement.sums(
         answers.stream().map(NumberPrediction.class::cast).toList(),
-        target.deviance().isPresent() && training.judge().followsTheLabels(answers),
+        target.deviance().isPresent() && training.scorer().beatsChance(answers),
         training.labels().leftOut());
   }
 
   void add(double label) {
-    double learned = target.loss().learned(label);
+    double learned = target.loss().clipLabel(label);
     items++;
     zeros += label == 0 ? 1 : 0;
     outliers += learned == label ? 0 : 1;
@@ -62,14 +62,14 @@ final class SumMeasurement {
     SampleMean error = SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - learned(item)));
     double size = heldOut.stream().mapToDouble(item -> Math.abs(learned(item))).average().orElse(0);
     double sum = learnedTotal + error.value() * (size > 0 ? learnedSize / size : items);
-    Deviation deviation = deviation(sum, heldOut.size() < items && !error.isClearlyNotZero());
+    Deviation deviation = deviation(sum, heldOut.size() < items && !error.isSignificantlyNonZero());
     boolean amount =
-        target.balanced() || !target.answer().equals(Sums.MEAN) || zeros >= MANY_ZEROS * items;
+        target.biasCorrected() || !target.predictionType().equals(Sums.MEAN) || zeros >= MANY_ZEROS * items;
     if (!amount && !warns(deviation, error)) {
       return null;
     }
     return new Sums(
-        target.answer(),
+        target.predictionType(),
         total == 0 ? 0 : sum / total,
         beatsGuessing,
         deviation,
@@ -79,7 +79,7 @@ final class SumMeasurement {
   }
 
   private double learned(NumberPrediction item) {
-    return target.loss().learned(item.actual());
+    return target.loss().clipLabel(item.actual());
   }
 
   private @Nullable Deviation deviation(double sum, boolean mayBeChance) {
@@ -88,7 +88,7 @@ final class SumMeasurement {
     }
     String cause = cause(sum - total, mayBeChance);
     // That they are typical values is the cause, and the verdict says so anyway.
-    return target.answer().equals(Sums.TYPICAL) && !cause.equals(Deviation.OUTLIERS)
+    return target.predictionType().equals(Sums.TYPICAL) && !cause.equals(Deviation.OUTLIERS)
         ? null
         : new Deviation(sum, total, cause, outliers);
   }
@@ -116,6 +116,6 @@ final class SumMeasurement {
   private static boolean warns(@Nullable Deviation deviation, SampleMean error) {
     return deviation != null
         && (deviation.cause().equals(Deviation.OUTLIERS)
-            || (deviation.cause().equals(Deviation.BIAS) && error.isClearlyNotZero()));
+            || (deviation.cause().equals(Deviation.BIAS) && error.isSignificantlyNonZero()));
   }
 }

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public record ThresholdedAssessment(Assessment stored, Optional<StoredPredictions> heldOut, double threshold) {
   /** The held-out answers as the model gives them now; empty without their probabilities. */
-  public Optional<StoredPredictions> answers() {
+  public Optional<StoredPredictions> predictions() {
     return heldOut
         .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
         .map(
@@ -51,7 +51,7 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
                 1 - before.ofPredicted(),
                 before.ofActual());
     return new StoredPredictions.Entry(
-        item.position(), item.group(), item.label(), now.answerValues(), now);
+        item.position(), item.group(), item.label(), now.predictedValues(), now);
   }
 
   private boolean stays(int predicted, float probability) {
@@ -68,15 +68,15 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
         || stored.classes().size() != 2) {
       return stored;
     }
-    Scorer judge = new ClassificationTarget(2).judge(names(), Calibration.NONE);
+    Scorer judge = new ClassificationTarget(2).scorer(names(), Calibration.NONE);
     Optional<List<ScoredPrediction>> judged =
-        answers()
+        predictions()
             .map(
                 all ->
                     all.answers().stream()
                         .<ScoredPrediction>map(item -> Objects.requireNonNull(item.judged()))
                         .toList());
-    List<ConfusionCell> cells = judged.map(judge::confusion).orElseGet(() -> cellsOf(curve));
+    List<ConfusionCell> cells = judged.map(judge::confusionMatrix).orElseGet(() -> cellsOf(curve));
     List<ClassFigures> classes = List.of(figures(0, cells), figures(1, cells));
     return new Assessment(
         estimate(estimate, classes),
@@ -154,7 +154,7 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
     stored.mistakes().items().forEach(item -> similar.put(item.place(), item.similar()));
     return ItemPage.of(
         judge
-            .worst(answers)
+            .worstMistakes(answers)
             .limit(Assessor.MAX_MISTAKES)
             .map(
                 answer ->

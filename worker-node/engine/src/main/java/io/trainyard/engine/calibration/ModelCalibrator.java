@@ -36,7 +36,7 @@ public final class ModelCalibrator {
    * @param step is called after each piece of work, and may throw to end it
    * @throws IOException if a chunk cannot be loaded
    */
-  public static TrainedModel addTo(
+  public static TrainedModel calibrate(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step)
       throws IOException {
     TrainedModel measured =
@@ -48,10 +48,10 @@ public final class ModelCalibrator {
   }
 
   /**
-   * Gives a model the ranges of this job's columns, which {@link #addTo} keeps if it sees fewer
+   * Gives a model the ranges of this job's columns, which {@link #calibrate} keeps if it sees fewer
    * items.
    */
-  public static TrainedModel addRanges(TrainedModel model, TrainingJob job, Runnable step)
+  public static TrainedModel addColumnRanges(TrainedModel model, TrainingJob job, Runnable step)
       throws IOException {
     ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, step).ranges();
     return columns == null ? model : model.with(new NoveltyDetector(columns, null));
@@ -65,7 +65,7 @@ public final class ModelCalibrator {
     Target target = job.layout().target();
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
-            ? target.calibrateMean(single, answers(model, job.test(), step))
+            ? target.calibrateEnsemble(single, answers(model, job.test(), step))
             : target.calibrate(heldOut);
     return model.provenance().with(calibration);
   }
@@ -79,7 +79,7 @@ public final class ModelCalibrator {
     List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();
     Batch batch = networks.get(0).newBatch(BATCH);
-    int outputs = networks.get(0).layout().target().outputs();
+    int outputs = networks.get(0).layout().target().outputSize();
     try (ItemStream stream = test.inOrder()) {
       while (items.size() < MAX_ITEMS && stream.next(batch)) {
         List<float[]> answers =

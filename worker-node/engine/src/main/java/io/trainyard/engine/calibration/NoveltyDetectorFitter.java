@@ -38,7 +38,7 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
   Optional<NoveltyDetector> fit(@Nullable NoveltyDetector known) throws IOException {
     ModelKind kind = model.kind();
     ColumnRanges columns = known == null ? ranges() : known.columns();
-    Optional<NoveltyFeatures> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
+    Optional<NoveltyFeatures> view = kind.noveltyFeatures(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
@@ -69,7 +69,7 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
   }
 
   private List<Point> points(SplitData split, int most, NoveltyFeatures view) throws IOException {
-    boolean classes = job.layout().target().classes() > 0;
+    boolean classes = job.layout().target().classCount() > 0;
     List<Point> points = new ArrayList<>();
     read(
         split,

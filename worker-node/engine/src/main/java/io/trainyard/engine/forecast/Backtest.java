@@ -22,19 +22,19 @@ record Backtest(
   }
 
   /** The steps ahead whose true values are known. */
-  IntStream judged() {
+  IntStream observedSteps() {
     return IntStream.range(0, actual.length).filter(ahead -> !Double.isNaN(actual[ahead]));
   }
 
   /** Backtests that overlap judge the same values, which count once. */
   static long distinctValues(List<Backtest> backtests) {
     return backtests.stream()
-        .flatMap(test -> test.judged().mapToObj(i -> List.of(test.past().id(), test.origin() + i)))
+        .flatMap(test -> test.observedSteps().mapToObj(i -> List.of(test.past().id(), test.origin() + i)))
         .distinct()
         .count();
   }
 
   DoubleStream errors(double[] forecast) {
-    return judged().mapToDouble(ahead -> Math.abs(forecast[ahead] - actual[ahead]));
+    return observedSteps().mapToDouble(ahead -> Math.abs(forecast[ahead] - actual[ahead]));
   }
 }

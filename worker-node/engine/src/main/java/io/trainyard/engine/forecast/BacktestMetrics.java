@@ -62,7 +62,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   private boolean isClearlyBetter() {
     Map<List<Object>, double[]> periods = new LinkedHashMap<>();
     for (Backtest test : backtests) {
-      for (int i : test.judged().toArray()) {
+      for (int i : test.observedSteps().toArray()) {
         long period = (test.origin() + i - model.cutoff()) / model.horizon();
         double[] sums =
             periods.computeIfAbsent(List.of(test.past().id(), period), key -> new double[2]);
@@ -87,9 +87,9 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   double relativeError() {
     DoubleSummaryStatistics actual =
         backtests.stream()
-            .flatMapToDouble(test -> test.judged().mapToDouble(i -> test.actual()[i]))
+            .flatMapToDouble(test -> test.observedSteps().mapToDouble(i -> test.actual()[i]))
             .summaryStatistics();
-    return new HorizonTotals(model).haveMeaning() && actual.getMin() >= 0
+    return new HorizonTotals(model).areMeaningful() && actual.getMin() >= 0
         ? error(Backtest::mean) / actual.getAverage()
         : Double.NaN;
   }

@@ -27,7 +27,7 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
 
   private static final int AT_ONCE = 32;
 
-  static int mostForecasts(ForecastPreparation model) {
+  static int maxForecasts(ForecastPreparation model) {
     return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
   }
 

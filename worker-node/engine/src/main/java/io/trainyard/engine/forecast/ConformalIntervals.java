@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * with a power of the distance; the backtests give that power and the quantile.
  */
 record ConformalIntervals(ForecastPreparation model) {
-  static final double HOLDS = 0.9;
+  static final double COVERAGE = 0.9;
   private static final double MIN_GROWTH = 0.1;
   private static final double MAX_GROWTH = 0.8;
   private static final int RECENT = 100;
@@ -43,14 +43,14 @@ record ConformalIntervals(ForecastPreparation model) {
   private static final double NORMAL = 2.06;
 
   /** For a model that has no backtests yet. */
-  List<Double> assumed() {
+  List<Double> defaultMargins() {
     return grown(NORMAL, 0.3);
   }
 
-  List<Double> measured(List<Backtest> backtests) {
+  List<Double> fitMargins(List<Backtest> backtests) {
     List<Miss> errors = errors(backtests);
-    if (errors.size() < 1 / (1 - HOLDS)) {
-      return assumed();
+    if (errors.size() < 1 / (1 - COVERAGE)) {
+      return defaultMargins();
     }
     double growth = growth(errors);
     double[] sorted =
@@ -58,7 +58,7 @@ record ConformalIntervals(ForecastPreparation model) {
             .mapToDouble(miss -> miss.size() / StrictMath.pow(miss.ahead() + 1, growth))
             .sorted()
             .toArray();
-    int rank = (int) Math.min(sorted.length, Math.ceil(HOLDS * (sorted.length + 1)));
+    int rank = (int) Math.min(sorted.length, Math.ceil(COVERAGE * (sorted.length + 1)));
     return grown(sorted[rank - 1], growth);
   }
 
@@ -85,7 +85,7 @@ record ConformalIntervals(ForecastPreparation model) {
     double then = usualError(test.past());
     boolean still = latest > STILL * then;
     double[] usual = usualErrors(test.past(), still ? latest : then);
-    return test.judged()
+    return test.observedSteps()
         // That the pause was forecast exactly would shrink the range after it to nothing.
         .filter(i -> !still || test.actual()[i] != test.past().valueAt(test.origin() - 1))
         .filter(i -> usual[i] > 0)
@@ -93,7 +93,7 @@ record ConformalIntervals(ForecastPreparation model) {
   }
 
   /** The mean size of the errors of each origin, the earliest first. */
-  SortedMap<Long, Double> byOrigin(List<Backtest> backtests) {
+  SortedMap<Long, Double> meanResidualByOrigin(List<Backtest> backtests) {
     return backtests.stream()
         .collect(
             Collectors.groupingBy(
@@ -160,14 +160,14 @@ record ConformalIntervals(ForecastPreparation model) {
   }
 
   /** How far the range of each step reaches to either side. */
-  double[] widths(Series past, List<Double> margins) {
+  double[] halfWidths(Series past, List<Double> margins) {
     double[] widths = usualErrors(past, usualError(past));
     Arrays.setAll(widths, i -> margins.get(i) * widths[i]);
     return widths;
   }
 
-  List<PredictedNumber> around(double[] forecast, Series past, List<Double> margins) {
-    double[] widths = widths(past, margins);
+  List<PredictedNumber> predictionIntervals(double[] forecast, Series past, List<Double> margins) {
+    double[] widths = halfWidths(past, margins);
     LongPredicate closed = ClosedTimes.of(past, model);
     double floor = ForecastEnsemble.floor(past);
     return IntStream.range(0, forecast.length)

@@ -51,7 +51,7 @@ final class EnsembleWeights {
         .flatMapToDouble(
             test -> {
               double[] forecast = Objects.requireNonNull(test.members().get(name));
-              return test.judged()
+              return test.observedSteps()
                   .filter(ahead -> test.origin() + ahead < until)
                   .mapToDouble(ahead -> Math.abs(forecast[ahead] - test.actual()[ahead]));
             })

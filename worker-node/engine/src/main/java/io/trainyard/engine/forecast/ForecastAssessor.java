@@ -17,12 +17,12 @@ import java.util.Map;
 
 /** Runs the backtests of a trained model, and gives it their weights and ranges. */
 record ForecastAssessor(ForecastPreparation forecast) {
-  WholeTablePredictor.Assessed judge(InferenceModel inUse, Runnable step) throws IOException {
+  WholeTablePredictor.Assessed assess(InferenceModel inUse, Runnable step) throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();
     ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inUse);
     List<Backtest> backtests = new Backtester(forecast, ensemble, step).run(all);
     Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
-    Shock shock = Shock.among(new ConformalIntervals(forecast).byOrigin(backtests)).orElse(null);
+    Shock shock = Shock.among(new ConformalIntervals(forecast).meanResidualByOrigin(backtests)).orElse(null);
     ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
     ForecastPreparation blended = forecast.withBlend(blend);
     ForecastCharts charts = new ForecastCharts(blended, blend.margins(), backtests);
@@ -30,7 +30,7 @@ record ForecastAssessor(ForecastPreparation forecast) {
     List<ForecastChart> drawn = new ArrayList<>();
     Map<List<String>, PredictedNumber> totals = new HashMap<>();
     new ForecastPredictor(blended, ensemble)
-        .of(
+        .predict(
             charts.shown(EndedSeries.current(all, forecast)),
             (series, steps) -> {
               drawn.add(charts.of(series, steps));
@@ -44,12 +44,12 @@ record ForecastAssessor(ForecastPreparation forecast) {
             new ForecastFindings(blended, all, verdict).of(shock),
             verdict.members(weights),
             drawn,
-            verdict.series(sums.haveMeaning() ? totals : Map.of())),
+            verdict.series(sums.areMeaningful() ? totals : Map.of())),
         verdict.errors());
   }
 
   private ForecastBlend blend(Map<String, Double> weights, List<Backtest> usual) {
-    List<Double> margins = new ConformalIntervals(forecast).measured(usual);
-    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).measured(usual, margins));
+    List<Double> margins = new ConformalIntervals(forecast).fitMargins(usual);
+    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).fitWidthFraction(usual, margins));
   }
 }

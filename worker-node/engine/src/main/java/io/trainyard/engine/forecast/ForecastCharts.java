@@ -58,7 +58,7 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
           && test.origin() >= first
           && test.origin() + model.horizon() <= free) {
         List<PredictedNumber> steps =
-            new ConformalIntervals(model).around(test.mean(), test.past(), margins);
+            new ConformalIntervals(model).predictionIntervals(test.mean(), test.past(), margins);
         int happened = (int) Math.min(steps.size(), series.end() - test.origin());
         parts.add(
             0, new ForecastChart.Part((int) (test.origin() - first), steps.subList(0, happened)));

@@ -49,7 +49,7 @@ public record ForecastKind(ForecastPreparation forecast)
 
   @Override
   public double pretrainedSeconds() {
-    return Backtester.mostForecasts(forecast) * PretrainedForecaster.seconds(forecast);
+    return Backtester.maxForecasts(forecast) * PretrainedForecaster.seconds(forecast);
   }
 
   @Override
@@ -63,7 +63,7 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     return Optional.empty();
   }
 
@@ -73,20 +73,20 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Optional<WholeTablePredictor> wholeTables() {
+  public Optional<WholeTablePredictor> wholeTablePredictor() {
     return Optional.of(this);
   }
 
   @Override
-  public Assessed judge(InferenceModel inUse, Runnable step) throws IOException {
-    return new ForecastAssessor(forecast).judge(inUse, step);
+  public Assessed assess(InferenceModel inUse, Runnable step) throws IOException {
+    return new ForecastAssessor(forecast).assess(inUse, step);
   }
 
   @Override
-  public void answer(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
+  public void predict(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
       throws IOException {
     HorizonTotals totals = new HorizonTotals(forecast);
-    if (answers.onlyTotals() && !totals.haveMeaning()) {
+    if (answers.onlyTotals() && !totals.areMeaningful()) {
       throw WholeTablePredictor.withoutTotals();
     }
     NewerHistory history = NewerHistory.read(forecast, table, scratch, answers.dates());
@@ -96,7 +96,7 @@ public record ForecastKind(ForecastPreparation forecast)
             : new ForecastData(forecast).columns(),
         history.notes());
     new ForecastPredictor(forecast, ForecastEnsemble.of(forecast, inUse))
-        .of(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
+        .predict(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
   }
 
   private void handOn(Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink answers)
@@ -110,7 +110,7 @@ public record ForecastKind(ForecastPreparation forecast)
     for (int ahead = 0; ahead < steps.size(); ahead++) {
       answers.add(data.cells(series, series.end() + ahead), steps.get(ahead));
     }
-    if (totals.haveMeaning()) {
+    if (totals.areMeaningful()) {
       answers.total(total);
     }
   }

@@ -20,11 +20,11 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
   }
 
   /** Hands on each forecast soon, so that the receiver can stop the rest. */
-  void of(List<Series> all, Receiver receiver) throws IOException {
+  void predict(List<Series> all, Receiver receiver) throws IOException {
     ConformalIntervals intervals = new ConformalIntervals(model);
     ForecastBlend blend =
         Objects.requireNonNullElseGet(
-            model.blend(), () -> new ForecastBlend(Map.of(), intervals.assumed()));
+            model.blend(), () -> new ForecastBlend(Map.of(), intervals.defaultMargins()));
     for (int from = 0; from < all.size(); from += AT_ONCE) {
       List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
       List<Series> pasts =
@@ -34,7 +34,7 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
       List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
       for (int i = 0; i < some.size(); i++) {
         double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());
-        receiver.accept(some.get(i), intervals.around(mean, pasts.get(i), blend.margins()));
+        receiver.accept(some.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
       }
     }
   }

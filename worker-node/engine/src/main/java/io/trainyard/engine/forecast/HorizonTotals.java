@@ -20,7 +20,7 @@ record HorizonTotals(ForecastPreparation model) {
   private static final int MANY = 40;
 
   /** Whether the values are amounts such as sales, and not levels such as a temperature. */
-  boolean haveMeaning() {
+  boolean areMeaningful() {
     SeriesReading reading = model.source().reading();
     return reading != null
         && (reading.combine() == ReadingOptions.Combine.SUM
@@ -28,7 +28,7 @@ record HorizonTotals(ForecastPreparation model) {
   }
 
   /** See {@link ForecastBlend#totalShare}. Errors that never cancel give 1. */
-  double measured(List<Backtest> backtests, List<Double> margins) {
+  double fitWidthFraction(List<Backtest> backtests, List<Double> margins) {
     double[] shares =
         backtests.stream()
             .mapToDouble(test -> share(test, margins))
@@ -42,15 +42,15 @@ record HorizonTotals(ForecastPreparation model) {
     double typical =
         Math.sqrt(DoubleStream.of(shares).map(share -> share * share).average().orElseThrow());
     int rank =
-        Math.min(shares.length, (int) Math.ceil(ConformalIntervals.HOLDS * (shares.length + 1)));
+        Math.min(shares.length, (int) Math.ceil(ConformalIntervals.COVERAGE * (shares.length + 1)));
     return Math.min(
         1, independent < MANY ? StudentT.quantile(independent) * typical : shares[rank - 1]);
   }
 
   private double share(Backtest test, List<Double> margins) {
-    double[] widths = new ConformalIntervals(model).widths(test.past(), margins);
-    double error = test.judged().mapToDouble(i -> test.mean()[i] - test.actual()[i]).sum();
-    return Math.abs(error) / test.judged().mapToDouble(i -> widths[i]).sum();
+    double[] widths = new ConformalIntervals(model).halfWidths(test.past(), margins);
+    double error = test.observedSteps().mapToDouble(i -> test.mean()[i] - test.actual()[i]).sum();
+    return Math.abs(error) / test.observedSteps().mapToDouble(i -> widths[i]).sum();
   }
 
   /** Of the forecast from the end of a series. */

@@ -55,7 +55,7 @@ public interface ModelKind {
    *
    * @param input what the network receives from the embedding, or the item without one
    */
-  Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding);
+  Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding);
 
   /** How a model with such items and this embedding is used without Trainyard. */
   KindExport export(ItemShape item, Optional<Embedding> embedding);
@@ -68,7 +68,7 @@ public interface ModelKind {
   }
 
   /** Present if answers rest on whole tables, and not on single items. */
-  default Optional<WholeTablePredictor> wholeTables() {
+  default Optional<WholeTablePredictor> wholeTablePredictor() {
     return Optional.empty();
   }
 
@@ -121,7 +121,7 @@ public interface ModelKind {
   }
 
   /** Whether the mean of a class's inputs tells which labels are doubtful. */
-  default boolean hasClassCentres(ItemShape input) {
+  default boolean hasClassCentroids(ItemShape input) {
     return false;
   }
 

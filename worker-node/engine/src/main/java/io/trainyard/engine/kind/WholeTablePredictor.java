@@ -55,13 +55,13 @@ public interface WholeTablePredictor {
   double pretrainedSeconds();
 
   /** The step is called between pieces of work; it may throw to stop. */
-  Assessed judge(InferenceModel inUse, Runnable step) throws IOException;
+  Assessed assess(InferenceModel inUse, Runnable step) throws IOException;
 
   /**
    * Answers a table; an empty file stands for the data that the model contains.
    *
    * @param scratch a folder for temporary files, which the caller deletes
    */
-  void answer(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
+  void predict(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
       throws IOException;
 }

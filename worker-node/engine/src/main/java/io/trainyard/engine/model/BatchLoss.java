@@ -16,7 +16,7 @@ final class BatchLoss {
     this.target = target;
     this.batch = batch;
     this.classWeights = classWeights;
-    this.outputs = new float[batch.items() * target.outputs()];
+    this.outputs = new float[batch.items() * target.outputSize()];
     this.losses = new double[batch.items()];
   }
 
@@ -24,8 +24,8 @@ final class BatchLoss {
   void backward(int item, float[] logits) {
     float weight = classWeights == null ? 1 : classWeights[batch.classOf(item)];
     target.activate(logits, 0);
-    System.arraycopy(logits, 0, outputs, item * target.outputs(), target.outputs());
-    losses[item] = target.lossAndError(batch, item, weight, logits);
+    System.arraycopy(logits, 0, outputs, item * target.outputSize(), target.outputSize());
+    losses[item] = target.lossAndGradient(batch, item, weight, logits);
   }
 
   Computation.StepResult result() {

@@ -134,7 +134,7 @@ public final class HeapModel implements PredictingModel {
     List<SimdNetwork> all = networks();
     float[][] outputs = new float[all.size()][];
     IntConsumer predictOne =
-        i -> outputs[i] = trees.get(i).mixInto(outputs(all.get(i), batch), batch);
+        i -> outputs[i] = trees.get(i).blendInto(outputs(all.get(i), batch), batch);
     if (items.size() < MIN_ITEMS_FOR_THREADS) {
       IntStream.range(0, outputs.length).forEach(predictOne);
     } else {
@@ -146,7 +146,7 @@ public final class HeapModel implements PredictingModel {
   private float[] outputs(SimdNetwork network, Batch batch) {
     float[] outputs = network.predict(batch.features(), batch.items());
     for (int item = 0; item < batch.items(); item++) {
-      layout.target().activate(outputs, item * layout.target().outputs());
+      layout.target().activate(outputs, item * layout.target().outputSize());
     }
     return outputs;
   }
@@ -164,7 +164,7 @@ public final class HeapModel implements PredictingModel {
     SimdNetworkBuilder layers =
         new SimdNetworkBuilder(FloatBuffer.wrap(weights), layout.networkShape());
     ((DenseArchitecture) layout.architecture()).addForPrediction(layers, layout.itemShape());
-    layers.addDense(layout.target().outputs(), false);
+    layers.addDense(layout.target().outputSize(), false);
     return layers.build(SharedThreads.INSTANCE);
   }
 }

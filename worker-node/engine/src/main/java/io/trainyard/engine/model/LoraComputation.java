@@ -53,7 +53,7 @@ final class LoraComputation implements Computation {
   @Override
   public float[] predict(Batch batch) {
     encoder.setParameters(numbers.parameters().toArray());
-    FloatBuffer answers = FloatBuffer.allocate(batch.items() * layout.target().outputs());
+    FloatBuffer answers = FloatBuffer.allocate(batch.items() * layout.target().outputSize());
     for (float[] output : encoder.logits(positions(batch))) {
       layout.target().activate(output, 0);
       answers.put(output);

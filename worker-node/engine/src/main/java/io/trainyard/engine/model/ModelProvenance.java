@@ -81,7 +81,7 @@ public record ModelProvenance(
     if (networks != null && (networks < 2 || networks > MAX_NETWORKS)) {
       throw new IllegalArgumentException(networks + " networks");
     }
-    if (temperature != null && !TemperatureScaling.isPossible(temperature)) {
+    if (temperature != null && !TemperatureScaling.isValid(temperature)) {
       throw new IllegalArgumentException("a temperature of " + temperature);
     }
     if (shift != null
@@ -225,7 +225,7 @@ public record ModelProvenance(
 
   /** The margin for the range of a predicted number. */
   public double rangeMargin() {
-    return margin == null ? RegressionTarget.GUESSING_MARGIN : margin;
+    return margin == null ? RegressionTarget.BASELINE_MARGIN : margin;
   }
 
   /** The step in front of the network; empty if the network takes the items as they are. */

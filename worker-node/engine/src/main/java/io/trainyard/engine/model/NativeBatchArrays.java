@@ -31,7 +31,7 @@ final class NativeBatchArrays {
   INDArray targets(Batch batch) {
     BatchArrays arrays = arraysFor(batch.items());
     float[] targetBuffer = arrays.targetBuffer();
-    layout.target().encode(batch, targetBuffer);
+    layout.target().encodeTargets(batch, targetBuffer);
     ((FloatPointer) arrays.targets().data().pointer()).put(targetBuffer, 0, targetBuffer.length);
     return arrays.targets();
   }
@@ -65,8 +65,8 @@ final class NativeBatchArrays {
     return new BatchArrays(
         Nd4j.createUninitialized(DataType.FLOAT, shape, 'c'),
         Nd4j.createUninitialized(
-            DataType.FLOAT, new long[] {batchSize, layout.target().outputs()}, 'c'),
-        new float[batchSize * layout.target().outputs()]);
+            DataType.FLOAT, new long[] {batchSize, layout.target().outputSize()}, 'c'),
+        new float[batchSize * layout.target().outputSize()]);
   }
 
   @SuppressWarnings("ArrayRecordComponent")

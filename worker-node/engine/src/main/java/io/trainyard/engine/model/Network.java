@@ -121,7 +121,7 @@ public final class Network implements TrainableNetwork {
    * @param weights one for each class
    */
   public void setClassWeights(float[] weights) {
-    checkLength("classes", weights.length, layout.target().outputs());
+    checkLength("classes", weights.length, layout.target().outputSize());
     classWeights = weights.clone();
   }
 

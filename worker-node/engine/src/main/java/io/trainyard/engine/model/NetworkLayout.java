@@ -151,7 +151,7 @@ public record NetworkLayout(
 
   /** The number of trainable parameters. */
   public long parameterCount() {
-    return architecture.parameterCount(itemShape, target.outputs());
+    return architecture.parameterCount(itemShape, target.outputSize());
   }
 
   /** For each input of the network, the index of the item's number that it takes. */

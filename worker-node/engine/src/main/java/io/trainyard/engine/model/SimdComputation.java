@@ -69,7 +69,7 @@ final class SimdComputation implements Computation {
   public float[] predict(Batch batch) {
     float[] answers = layers().predict(batch.features(), batch.items());
     for (int item = 0; item < batch.items(); item++) {
-      target.activate(answers, item * target.outputs());
+      target.activate(answers, item * target.outputSize());
     }
     return answers;
   }

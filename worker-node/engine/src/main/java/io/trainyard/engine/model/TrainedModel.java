@@ -156,7 +156,7 @@ public final class TrainedModel implements PredictingModel {
             i ->
                 trees
                     .get(networks.indexOf(some.get(i)))
-                    .mixInto(some.get(i).predict(batch), batch)));
+                    .blendInto(some.get(i).predict(batch), batch)));
   }
 
   /** The same networks, not copies, with another provenance. */
@@ -232,7 +232,7 @@ public final class TrainedModel implements PredictingModel {
       }
     }
     float[][] predictions = new float[items.size()][];
-    int outputSize = layout.target().outputs();
+    int outputSize = layout.target().outputSize();
     for (int first = 0; first < items.size(); first += batchSize(layout)) {
       int count = Math.min(batchSize(layout), items.size() - first);
       float[] flat = meanOutputs.apply(items.subList(first, first + count));

@@ -83,7 +83,7 @@ final class TreeEntries {
       throw new InvalidModelException("has trees that its provenance does not allow");
     }
     try {
-      return TreeEnsemble.read(bytes, layout.itemShape().size(), layout.target().outputs());
+      return TreeEnsemble.read(bytes, layout.itemShape().size(), layout.target().outputSize());
     } catch (IllegalArgumentException e) {
       throw new InvalidModelException("has " + entry.getName() + " with " + e.getMessage(), e);
     }

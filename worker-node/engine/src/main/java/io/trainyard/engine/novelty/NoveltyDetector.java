@@ -38,7 +38,7 @@ public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototyp
   }
 
   /** Judges the numbers that a network receives for an item. */
-  public Novelty judge(float[] item, List<InputColumn> inputs) {
+  public Novelty check(float[] item, List<InputColumn> inputs) {
     List<UnfamiliarCell> cells = columns == null ? List.of() : columns.outside(item, inputs);
     return new Novelty(!cells.isEmpty() || (prototypes != null && prototypes.isFar(item)), cells);
   }

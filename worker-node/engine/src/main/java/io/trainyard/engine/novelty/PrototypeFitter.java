@@ -35,13 +35,13 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable step) {
 
   /** The view of an item, with its class; all items have the same if the label is a number. */
   @SuppressWarnings("ArrayRecordComponent")
-  public record Point(float[] numbers, int group) {}
+  public record Point(float[] features, int group) {}
 
   /** Empty if there are too few different items. */
   public Optional<Prototypes> fit(List<Point> training, List<Point> heldOut) {
     Set<FloatBuffer> seen = new HashSet<>();
     List<Point> different =
-        training.stream().filter(point -> seen.add(FloatBuffer.wrap(point.numbers()))).toList();
+        training.stream().filter(point -> seen.add(FloatBuffer.wrap(point.features()))).toList();
     if (different.size() < 2 * KMeans.MIN_POINTS) {
       return Optional.empty();
     }
@@ -70,7 +70,7 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable step) {
 
   private List<Float> distances(float[] means, List<Point> points) {
     step.run();
-    return points.stream().map(point -> Prototypes.nearest(means, point.numbers())).toList();
+    return points.stream().map(point -> Prototypes.nearest(means, point.features())).toList();
   }
 
   private float[] means(List<Point> points) {
@@ -93,7 +93,7 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable step) {
         point ->
             classes
                 .computeIfAbsent(point.group(), group -> new ArrayList<>())
-                .add(point.numbers()));
+                .add(point.features()));
     List<List<float[]>> groups = new ArrayList<>();
     List<float[]> rest = new ArrayList<>();
     for (List<float[]> ofClass : classes.values()) {

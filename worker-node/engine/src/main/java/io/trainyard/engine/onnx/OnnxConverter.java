@@ -71,7 +71,7 @@ final class OnnxConverter {
     List<String> answers = new ArrayList<>();
     for (ByteBuffer network : model.networks()) {
       String own = OnnxLayers.add(graph, layers, network, items);
-      answers.add(OnnxTrees.mix(graph, model.trees().get(answers.size()), items, own));
+      answers.add(OnnxTrees.blend(graph, model.trees().get(answers.size()), items, own));
     }
     return answers.size() == 1 ? answers.get(0) : graph.add("Mean", answers);
   }

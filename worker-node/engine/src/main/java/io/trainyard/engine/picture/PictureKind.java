@@ -75,7 +75,7 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
   }
 
   @Override
-  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     return PictureSketch.forShape(input).map(NoveltyFeatures.class::cast).or(() -> FeatureSlice.whole(input));
   }
 
@@ -96,7 +96,7 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
 
   /** Only embeddings: the mean of a class's pixels tells nothing. */
   @Override
-  public boolean hasClassCentres(ItemShape input) {
+  public boolean hasClassCentroids(ItemShape input) {
     return input.rank() == 1;
   }
 

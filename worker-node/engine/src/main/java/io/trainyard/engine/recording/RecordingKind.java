@@ -43,7 +43,7 @@ public record RecordingKind(SeriesPreparation series) implements ModelKind {
   }
 
   @Override
-  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     return embedding.isPresent()
         ? FeatureSlice.whole(input)
         : Optional.of(new RecordingSketch(input.length(0), input.length(1)));

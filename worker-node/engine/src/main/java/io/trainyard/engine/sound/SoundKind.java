@@ -54,7 +54,7 @@ public record SoundKind(SoundPreparation sound) implements ModelKind {
   }
 
   @Override
-  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     return FeatureSlice.whole(input);
   }
 
@@ -69,7 +69,7 @@ public record SoundKind(SoundPreparation sound) implements ModelKind {
   }
 
   @Override
-  public boolean hasClassCentres(ItemShape input) {
+  public boolean hasClassCentroids(ItemShape input) {
     return true;
   }
 }

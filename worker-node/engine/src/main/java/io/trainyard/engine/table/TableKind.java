@@ -68,7 +68,7 @@ public record TableKind(TablePreparation table) implements ModelKind {
 
   /** Only texts are compared; the other columns have their ranges. */
   @Override
-  public Optional<NoveltyFeatures> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+  public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     if (!(embedding.orElse(null) instanceof TextEmbedding texts)) {
       return Optional.empty();
     }

@@ -27,7 +27,7 @@ final class MultiLabelCalibrator {
 
   /** Takes at least one answer. */
   static List<PlattScaling> fit(List<HeldOutPrediction> heldOut) {
-    int tags = heldOut.get(0).answer().length;
+    int tags = heldOut.get(0).outputs().length;
     List<HeldOutPrediction> some =
         heldOut.subList(0, Math.min(heldOut.size(), MAX_SHARED_ANSWERS / tags));
     PlattScaling shared = platt(some, 0, tags, PlattScaling.NONE, 1);
@@ -42,7 +42,7 @@ final class MultiLabelCalibrator {
     for (int tag = 0; tag < tags; tag++) {
       for (HeldOutPrediction answer : heldOut) {
         int step =
-            Math.min(STEPS - 1, (int) (scales.get(tag).calibrated(answer.answer()[tag]) * STEPS));
+            Math.min(STEPS - 1, (int) (scales.get(tag).calibrated(answer.outputs()[tag]) * STEPS));
         given[tag][step]++;
         found[tag][step] += answer.label()[tag];
       }
@@ -90,7 +90,7 @@ final class MultiLabelCalibrator {
     int width = to - from;
     double[] odds = new double[heldOut.size() * width];
     Arrays.setAll(
-        odds, i -> PlattScaling.logOdds(heldOut.get(i / width).answer()[from + i % width]));
+        odds, i -> PlattScaling.logit(heldOut.get(i / width).outputs()[from + i % width]));
     double slope = prior.slope();
     double offset = prior.offset();
     for (int round = 0; round < NEWTON_STEPS; round++) {
@@ -100,7 +100,7 @@ final class MultiLabelCalibrator {
       double mixed = 0;
       double offsets = OFFSET_PRIOR;
       for (int i = 0; i < odds.length; i++) {
-        double p = PlattScaling.probability(slope * odds[i] + offset);
+        double p = PlattScaling.sigmoid(slope * odds[i] + offset);
         double error = p - heldOut.get(i / width).label()[from + i % width];
         bySlope += error * odds[i];
         byOffset += error;

@@ -41,7 +41,7 @@ public record MultiLabelExport(List<String> labels, Calibration calibration) imp
   private String each(OnnxGraph graph, Function<PlattScaling, Float> part) {
     float[] values = new float[labels.size()];
     for (int tag = 0; tag < values.length; tag++) {
-      values[tag] = part.apply(calibration.scaleOf(tag));
+      values[tag] = part.apply(calibration.plattScaling(tag));
     }
     return graph.row(values);
   }
@@ -62,7 +62,7 @@ public record MultiLabelExport(List<String> labels, Calibration calibration) imp
 
   private Stream<String> texts(Function<PlattScaling, Float> part) {
     return IntStream.range(0, labels.size())
-        .mapToObj(calibration::scaleOf)
+        .mapToObj(calibration::plattScaling)
         .map(part)
         .map(String::valueOf);
   }

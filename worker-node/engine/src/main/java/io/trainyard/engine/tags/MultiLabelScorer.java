@@ -49,7 +49,7 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
     }
 
     @Override
-    public List<Double> answerValues() {
+    public List<Double> predictedValues() {
       return given.stream().asDoubleStream().boxed().toList();
     }
 
@@ -78,17 +78,17 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
   }
 
   @Override
-  public TagPrediction judge(ItemPosition position, double[] label, float[] outputs) {
+  public TagPrediction score(ItemPosition position, double[] label, float[] outputs) {
     float[] probabilities = calibration.apply(outputs);
     BitSet given = new BitSet();
     for (int tag = 0; tag < outputs.length; tag++) {
-      given.set(tag, probabilities[tag] >= calibration.scaleOf(tag).threshold());
+      given.set(tag, probabilities[tag] >= calibration.plattScaling(tag).threshold());
     }
     return new TagPrediction(position, setOf(label), given, probabilities);
   }
 
   @Override
-  public double distance(double[] label, double[] other) {
+  public double labelDistance(double[] label, double[] other) {
     return errorOf(setOf(label), setOf(other));
   }
 
@@ -106,31 +106,31 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
             : Math.min(given + actual, f1 * (1 - f1) * Math.pow(given + actual, 2) / squares);
     return Estimate.ofAccuracy(
             f1,
-            NaiveBaseline.f1(classFigures(answers), answers.size()),
+            NaiveBaseline.f1(classMetrics(answers), answers.size()),
             answers.size(),
             Math.max(1, trials * independentItems / answers.size()))
         .withTags(new TagRates(found / Math.max(1, given), found / Math.max(1, actual)));
   }
 
   @Override
-  public double squaredErrorOfBadItem(double meanError) {
+  public double squaredErrorOfMistake(double meanError) {
     return 1;
   }
 
   @Override
-  public Gain gainOfMean(ItemPosition position, double[] label, List<float[]> members) {
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
     double error =
         members.stream()
-            .mapToDouble(member -> judge(position, label, member).error())
+            .mapToDouble(member -> score(position, label, member).error())
             .average()
             .orElseThrow();
-    return new Gain(error - judge(position, label, Vectors.mean(members)).error(), 1);
+    return new Gain(error - score(position, label, Vectors.mean(members)).error(), 1);
   }
 
   /** A tag of nearly all items lifts the baseline, however well the others are told. */
   @Override
-  public boolean followsTheLabels(List<ScoredPrediction> answers) {
-    return classFigures(answers).stream().anyMatch(tag -> isClearlyTold(tag, answers.size()));
+  public boolean beatsChance(List<ScoredPrediction> answers) {
+    return classMetrics(answers).stream().anyMatch(tag -> isClearlyTold(tag, answers.size()));
   }
 
   /** Four deviations, because one of many tags is lucky. */
@@ -141,13 +141,13 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
   }
 
   @Override
-  public Stream<ScoredPrediction> worst(List<ScoredPrediction> answers) {
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
     return largestFirst(own(answers).filter(answer -> answer.error() > 0), TagPrediction::distance);
   }
 
   /** People forget tags far more often than they add wrong ones. */
   @Override
-  public Stream<ScoredPrediction> doubtful(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
     return largestFirst(
         own(answers).filter(answer -> answer.confidenceInUnlabelled() >= DOUBTFUL),
         TagPrediction::confidenceInUnlabelled);
@@ -162,7 +162,7 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < MIN_OVERFITTING
+    return heldOutError - learnedError < MIN_OVERFITTING_GAP
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING_TAGS.with(
@@ -174,14 +174,14 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
   /** The most frequent of the tags that are never found. */
   @Override
   public Optional<Finding> rareLabelMissed(List<ScoredPrediction> answers, Estimate estimate) {
-    return classFigures(answers).stream()
+    return classMetrics(answers).stream()
         .filter(tag -> tag.correct() == 0 && tag.items() >= MIN_ITEMS_OF_MISSED_TAG)
         .max(Comparator.comparingLong(ClassFigures::items))
         .map(tag -> FindingCode.TAG_MISSED.with(Remedy.addData(), tag.name(), (int) tag.items()));
   }
 
   @Override
-  public List<ClassFigures> classFigures(List<ScoredPrediction> answers) {
+  public List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
     long[] items = new long[names.size()];
     long[] correct = new long[names.size()];
     long[] given = new long[names.size()];
@@ -199,7 +199,7 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
             i ->
                 ClassFigures.of(new ClassAccuracy(names.get(i), items[i], correct[i], given[i]))
                     .ofTag(
-                        Double.parseDouble(Float.toString(calibration.scaleOf(i).threshold())),
+                        Double.parseDouble(Float.toString(calibration.plattScaling(i).threshold())),
                         given[i] == 0 ? null : confidence[i] / given[i]))
         .toList();
   }

@@ -31,7 +31,7 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
  *
  * @param outputs the number of tags
  */
-public record MultiLabelTarget(int outputs) implements Target {
+public record MultiLabelTarget(int outputSize) implements Target {
 
   /** As in DL4J. Keeps the loss finite. */
   private static final double MIN_PROBABILITY = 1e-5;
@@ -45,7 +45,7 @@ public record MultiLabelTarget(int outputs) implements Target {
     List<String> given = new ArrayList<>();
     double ofAll = 1;
     for (int tag = 0; tag < probabilities.length; tag++) {
-      boolean has = probabilities[tag] >= calibration.scaleOf(tag).threshold();
+      boolean has = probabilities[tag] >= calibration.plattScaling(tag).threshold();
       ofAll *= has ? probabilities[tag] : 1 - probabilities[tag];
       if (has) {
         given.add(names.get(tag));
@@ -60,37 +60,37 @@ public record MultiLabelTarget(int outputs) implements Target {
   }
 
   @Override
-  public double guessingLoss() {
-    return outputs * Math.log(2);
+  public double baselineLoss() {
+    return outputSize * Math.log(2);
   }
 
   @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.XENT)
-        .nOut(outputs)
+        .nOut(outputSize)
         .weightInit(WeightInit.XAVIER)
         .activation(Activation.SIGMOID);
   }
 
   @Override
-  public void encode(Batch batch, float[] answers) {
-    for (int i = 0; i < batch.items() * outputs; i++) {
+  public void encodeTargets(Batch batch, float[] answers) {
+    for (int i = 0; i < batch.items() * outputSize; i++) {
       answers[i] = (float) batch.labels()[i];
     }
   }
 
   @Override
   public void activate(float[] sums, int from) {
-    for (int i = from; i < from + outputs; i++) {
-      sums[i] = (float) PlattScaling.probability(sums[i]);
+    for (int i = from; i < from + outputSize; i++) {
+      sums[i] = (float) PlattScaling.sigmoid(sums[i]);
     }
   }
 
   @Override
-  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
     double loss = 0;
-    for (int tag = 0; tag < outputs; tag++) {
-      double has = batch.labels()[item * outputs + tag];
+    for (int tag = 0; tag < outputSize; tag++) {
+      double has = batch.labels()[item * outputSize + tag];
       loss += loss(has, answer[tag]);
       float error = answer[tag] - (float) has;
       answer[tag] = Math.abs(error) < MIN_ERROR ? 0 : weight * error;
@@ -104,31 +104,31 @@ public record MultiLabelTarget(int outputs) implements Target {
 
   @Override
   public Score score(Batch batch, float[] answers) {
-    MultiLabelEvaluator evaluator = new MultiLabelEvaluator(outputs);
+    MultiLabelEvaluator evaluator = new MultiLabelEvaluator(outputSize);
     evaluator.count(batch, answers);
     return evaluator.result().score();
   }
 
   @Override
   public Evaluator newEvaluator() {
-    return new MultiLabelEvaluator(outputs);
+    return new MultiLabelEvaluator(outputSize);
   }
 
   @Override
-  public int classes() {
+  public int classCount() {
     return 0;
   }
 
   /** The rarest tag of each item, because that is the one that a fold could miss. */
   @Override
   public int[] strata(int items, IntFunction<double[]> labelOf) {
-    int[] counts = new int[outputs];
+    int[] counts = new int[outputSize];
     for (int item = 0; item < items; item++) {
       own(labelOf.apply(item)).forEach(tag -> counts[tag]++);
     }
     Comparator<Integer> rarest = Comparator.comparingInt(tag -> counts[tag]);
     return IntStream.range(0, items)
-        .map(item -> own(labelOf.apply(item)).boxed().min(rarest).orElse(outputs))
+        .map(item -> own(labelOf.apply(item)).boxed().min(rarest).orElse(outputSize))
         .toArray();
   }
 
@@ -150,24 +150,24 @@ public record MultiLabelTarget(int outputs) implements Target {
   }
 
   @Override
-  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
     return new Calibration(null, null, MultiLabelCalibrator.fit(single));
   }
 
   @Override
-  public Scorer judge(List<String> names, Calibration calibration) {
+  public Scorer scorer(List<String> names, Calibration calibration) {
     return new MultiLabelScorer(names, calibration);
   }
 
   /** With the model's own thresholds. */
   @Override
-  public EvaluationResult calibrated(
+  public EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
-    Scorer judge = judge(Collections.nCopies(outputs, ""), fitted);
+    Scorer judge = scorer(Collections.nCopies(outputSize, ""), fitted);
     List<ScoredPrediction> answers =
         heldOut.stream()
             .filter(answer -> answer.split() == Split.TEST)
-            .map(answer -> judge.judge(answer.position(), answer.label(), answer.answer()))
+            .map(answer -> judge.score(answer.position(), answer.label(), answer.outputs()))
             .toList();
     return answers.isEmpty()
         ? test

@@ -41,10 +41,10 @@ public record Calibration(
   }
 
   public List<HeldOutPrediction> apply(List<HeldOutPrediction> answers) {
-    return answers.stream().map(item -> item.withMembers(apply(item.answer()), List.of())).toList();
+    return answers.stream().map(item -> item.withOutputs(apply(item.outputs()), List.of())).toList();
   }
 
-  public PlattScaling scaleOf(int tag) {
+  public PlattScaling plattScaling(int tag) {
     return tags == null ? PlattScaling.NONE : tags.get(tag);
   }
 }

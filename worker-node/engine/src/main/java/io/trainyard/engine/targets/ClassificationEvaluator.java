@@ -14,14 +14,14 @@ final class ClassificationEvaluator implements Evaluator {
 
   ClassificationEvaluator(ClassificationTarget classes) {
     this.classes = classes;
-    this.confusion = new int[classes.count()][classes.count()];
+    this.confusion = new int[classes.classCount()][classes.classCount()];
   }
 
   @Override
   public void add(Batch batch, float[] probabilities) {
     for (int item = 0; item < batch.items(); item++) {
       int actual = batch.classOf(item);
-      int first = item * classes.count();
+      int first = item * classes.classCount();
       confusion[actual][classes.mostProbable(probabilities, first)]++;
       loss += ClassificationTarget.loss(probabilities[first + actual]);
       items++;
@@ -31,7 +31,7 @@ final class ClassificationEvaluator implements Evaluator {
   @Override
   public EvaluationResult result() {
     long right = 0;
-    for (int i = 0; i < classes.count(); i++) {
+    for (int i = 0; i < classes.classCount(); i++) {
       right += confusion[i][i];
     }
     List<List<Integer>> rows =

@@ -24,7 +24,7 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
    * Whether more answers are right than if the same answers were dealt out at random: Cohen's kappa
    * against its noise.
    */
-  boolean followsTheLabels() {
+  boolean beatsChance() {
     double items = answers.size();
     double byChance = 0;
     double overlap = 0;

@@ -43,7 +43,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
           .thenComparing(ScoredPrediction::position, ItemPosition.IN_ORDER);
 
   @Override
-  public ClassPrediction judge(ItemPosition position, double[] label, float[] outputs) {
+  public ClassPrediction score(ItemPosition position, double[] label, float[] outputs) {
     float[] probabilities = calibrated.apply(outputs);
     int best = Vectors.argMax(outputs);
     int actual = (int) label[0];
@@ -51,20 +51,20 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public double distance(double[] label, double[] other) {
+  public double labelDistance(double[] label, double[] other) {
     return label[0] == other[0] ? 0 : 1;
   }
 
   @Override
   public Estimate estimate(List<ScoredPrediction> answers, double independentItems) {
-    List<ClassFigures> classes = classFigures(answers);
+    List<ClassFigures> classes = classMetrics(answers);
     double right = classes.stream().mapToLong(ClassFigures::correct).sum();
     double baseline = NaiveBaseline.accuracy(classes, answers.size());
     return Estimate.ofAccuracy(right / answers.size(), baseline, answers.size(), independentItems);
   }
 
   @Override
-  public double squaredErrorOfBadItem(double meanError) {
+  public double squaredErrorOfMistake(double meanError) {
     return 1;
   }
 
@@ -72,7 +72,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
    * Counting right answers would be mostly noise; calibrated probabilities give their expectation.
    */
   @Override
-  public Gain gainOfMean(ItemPosition position, double[] label, List<float[]> members) {
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
     float[] mean = Vectors.mean(members);
     float[] chances = calibrated.apply(mean);
     double ofMembers =
@@ -84,8 +84,8 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public boolean followsTheLabels(List<ScoredPrediction> answers) {
-    return findings(answers).followsTheLabels();
+  public boolean beatsChance(List<ScoredPrediction> answers) {
+    return findings(answers).beatsChance();
   }
 
   /**
@@ -93,7 +93,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
    * mistake.
    */
   @Override
-  public Stream<ScoredPrediction> worst(List<ScoredPrediction> answers) {
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
     Map<List<Integer>, Integer> seen = new HashMap<>();
     Map<Integer, List<ScoredPrediction>> turns = new TreeMap<>();
     for (ClassPrediction wrong : wrong(answers).toList()) {
@@ -104,7 +104,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtful(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
     double guessed = estimate(heldOut, heldOut.size()).baseline();
     double sure = DoubtfulLabelThreshold.confidentFrom(own(heldOut), 1 - guessed);
     return wrong(answers)
@@ -125,7 +125,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
 
   @Override
   public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < MIN_OVERFITTING
+    return heldOutError - learnedError < MIN_OVERFITTING_GAP
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING.with(
@@ -149,7 +149,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public List<ClassFigures> classFigures(List<ScoredPrediction> answers) {
+  public List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
     long[] items = new long[names.size()];
     long[] correct = new long[names.size()];
     long[] predicted = new long[names.size()];
@@ -165,7 +165,7 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public List<ConfusionCell> confusion(List<ScoredPrediction> answers) {
+  public List<ConfusionCell> confusionMatrix(List<ScoredPrediction> answers) {
     if (names.size() > ConfusionCell.MAX_CLASSES) {
       return List.of();
     }
@@ -192,12 +192,12 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public @Nullable ThresholdCurve curve(List<ScoredPrediction> answers) {
+  public @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> answers) {
     return RocAnalysis.curve(own(answers), names);
   }
 
   private ClassificationFindings findings(List<ScoredPrediction> answers) {
-    return new ClassificationFindings(classFigures(answers), own(answers));
+    return new ClassificationFindings(classMetrics(answers), own(answers));
   }
 
   private static Stream<ClassPrediction> wrong(List<ScoredPrediction> answers) {

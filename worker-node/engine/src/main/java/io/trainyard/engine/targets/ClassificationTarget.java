@@ -19,9 +19,9 @@ import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 /**
  * One of several classes. The answer is a probability for each, and the loss the cross-entropy.
  *
- * @param smoothing the share of a label that all classes get in training, but not in evaluations
+ * @param labelSmoothing the share of a label that all classes get in training, but not in evaluations
  */
-public record ClassificationTarget(int count, float smoothing) implements Target {
+public record ClassificationTarget(int classCount, float labelSmoothing) implements Target {
   /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
   private static final double MIN_PROBABILITY = 1e-10;
 
@@ -30,13 +30,13 @@ public record ClassificationTarget(int count, float smoothing) implements Target
    */
   private static final float MIN_ERROR = 1e-12f;
 
-  public ClassificationTarget(int count) {
-    this(count, 0);
+  public ClassificationTarget(int classCount) {
+    this(classCount, 0);
   }
 
   @Override
-  public int outputs() {
-    return count;
+  public int outputSize() {
+    return classCount;
   }
 
   @Override
@@ -45,23 +45,23 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   }
 
   @Override
-  public double guessingLoss() {
-    return Math.log(count);
+  public double baselineLoss() {
+    return Math.log(classCount);
   }
 
   @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.MCXENT)
-        .nOut(count)
+        .nOut(classCount)
         .weightInit(WeightInit.XAVIER)
         .activation(Activation.SOFTMAX);
   }
 
   @Override
-  public void encode(Batch batch, float[] answers) {
-    Arrays.fill(answers, 0, batch.items() * count, smoothing / count);
+  public void encodeTargets(Batch batch, float[] answers) {
+    Arrays.fill(answers, 0, batch.items() * classCount, labelSmoothing / classCount);
     for (int item = 0; item < batch.items(); item++) {
-      answers[item * count + batch.classOf(item)] += 1 - smoothing;
+      answers[item * classCount + batch.classOf(item)] += 1 - labelSmoothing;
     }
   }
 
@@ -75,27 +75,27 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   public void activate(float[] sums, int from) {
     float largest = sums[from + mostProbable(sums, from)];
     float total = 0;
-    for (int i = from; i < from + count; i++) {
+    for (int i = from; i < from + classCount; i++) {
       float below = sums[i] - largest;
       // The call is slow, and with two classes, this saves every other one.
       sums[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
       total += sums[i];
     }
-    for (int i = from; i < from + count; i++) {
+    for (int i = from; i < from + classCount; i++) {
       sums[i] /= total;
     }
   }
 
   @Override
-  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
     int actual = batch.classOf(item);
-    double loss = weight * (1 - smoothing) * loss(answer[actual]);
-    for (int i = 0; smoothing > 0 && i < count; i++) {
-      loss += weight * smoothing / count * loss(answer[i]);
-      answer[i] -= smoothing / count;
+    double loss = weight * (1 - labelSmoothing) * loss(answer[actual]);
+    for (int i = 0; labelSmoothing > 0 && i < classCount; i++) {
+      loss += weight * labelSmoothing / classCount * loss(answer[i]);
+      answer[i] -= labelSmoothing / classCount;
     }
-    answer[actual] -= 1 - smoothing;
-    for (int i = 0; i < count; i++) {
+    answer[actual] -= 1 - labelSmoothing;
+    for (int i = 0; i < classCount; i++) {
       answer[i] = Math.abs(answer[i]) < MIN_ERROR ? 0 : weight * answer[i];
     }
     return loss;
@@ -105,7 +105,7 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   public Score score(Batch batch, float[] answers) {
     int right = 0;
     for (int item = 0; item < batch.items(); item++) {
-      right += mostProbable(answers, item * count) == batch.classOf(item) ? 1 : 0;
+      right += mostProbable(answers, item * classCount) == batch.classOf(item) ? 1 : 0;
     }
     return metric().of((double) right / batch.items());
   }
@@ -116,8 +116,8 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   }
 
   @Override
-  public int classes() {
-    return count;
+  public int classCount() {
+    return classCount;
   }
 
   @Override
@@ -136,13 +136,13 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   }
 
   @Override
-  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
     return new Calibration(
-        TemperatureFitter.forMean(TemperatureFitter.fit(single), ensemble), null, null);
+        TemperatureFitter.fitEnsemble(TemperatureFitter.fit(single), ensemble), null, null);
   }
 
   @Override
-  public Scorer judge(List<String> names, Calibration calibration) {
+  public Scorer scorer(List<String> names, Calibration calibration) {
     return new ClassificationScorer(names, calibration::apply);
   }
 
@@ -152,6 +152,6 @@ public record ClassificationTarget(int count, float smoothing) implements Target
   }
 
   int mostProbable(float[] answers, int from) {
-    return Vectors.argMax(answers, from, count);
+    return Vectors.argMax(answers, from, classCount);
   }
 }

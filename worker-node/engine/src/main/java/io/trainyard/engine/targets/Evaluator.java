@@ -7,7 +7,7 @@ public interface Evaluator {
   /**
    * Adds the answers for a batch.
    *
-   * @param answers {@link Target#outputs} numbers for each item, item by item
+   * @param answers {@link Target#outputSize} numbers for each item, item by item
    */
   void add(Batch batch, float[] answers);
 

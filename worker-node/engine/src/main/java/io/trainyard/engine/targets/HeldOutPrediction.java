@@ -10,32 +10,32 @@ import java.util.stream.IntStream;
  *
  * @param index the position of the item in its split
  * @param label the values of its label
- * @param answer the {@link Target#outputs} numbers
+ * @param outputs the {@link Target#outputSize} numbers
  * @param fold which of the model's networks has answered, from 0; 0 for a test item that stays
  *     apart, which their mean has answered
- * @param members those of the network and of each kind of trees, whose weighted mean the answer is;
+ * @param memberOutputs those of the network and of each kind of trees, whose weighted mean the answer is;
  *     empty without trees
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are many, and are never compared.
 public record HeldOutPrediction(
-    Split split, long index, double[] label, float[] answer, int fold, List<float[]> members) {
-  public HeldOutPrediction(Split split, long index, double[] label, float[] answer, int fold) {
-    this(split, index, label, answer, fold, List.of());
+    Split split, long index, double[] label, float[] outputs, int fold, List<float[]> memberOutputs) {
+  public HeldOutPrediction(Split split, long index, double[] label, float[] outputs, int fold) {
+    this(split, index, label, outputs, fold, List.of());
   }
 
   /** An answer of the only network, or of the mean of all. */
-  public HeldOutPrediction(Split split, long index, double[] label, float[] answer) {
-    this(split, index, label, answer, 0);
+  public HeldOutPrediction(Split split, long index, double[] label, float[] outputs) {
+    this(split, index, label, outputs, 0);
   }
 
   /** Of the answers of all folds for one item. */
   public static HeldOutPrediction mean(List<HeldOutPrediction> ofFolds) {
     HeldOutPrediction first = ofFolds.get(0);
-    return first.withMembers(
-        Vectors.mean(ofFolds.stream().map(HeldOutPrediction::answer).toList()),
-        IntStream.range(0, first.members.size())
+    return first.withOutputs(
+        Vectors.mean(ofFolds.stream().map(HeldOutPrediction::outputs).toList()),
+        IntStream.range(0, first.memberOutputs.size())
             .mapToObj(
-                i -> Vectors.mean(ofFolds.stream().map(answer -> answer.members.get(i)).toList()))
+                i -> Vectors.mean(ofFolds.stream().map(answer -> answer.memberOutputs.get(i)).toList()))
             .toList());
   }
 
@@ -43,7 +43,7 @@ public record HeldOutPrediction(
     return new ItemPosition(split, index);
   }
 
-  public HeldOutPrediction withMembers(float[] mean, List<float[]> parts) {
+  public HeldOutPrediction withOutputs(float[] mean, List<float[]> parts) {
     return new HeldOutPrediction(split, index, label, mean, fold, parts);
   }
 }

@@ -21,16 +21,16 @@ public record PlattScaling(float slope, float offset, float threshold) {
   }
 
   public float calibrated(float answer) {
-    return (float) probability(slope * logOdds(answer) + offset);
+    return (float) sigmoid(slope * logit(answer) + offset);
   }
 
-  public static double logOdds(float answer) {
+  public static double logit(float answer) {
     double limited = Math.max(MIN_PROBABILITY, Math.min(1 - MIN_PROBABILITY, answer));
     return StrictMath.log(limited / (1 - limited));
   }
 
   /** StrictMath gives the same bits on every computer. */
-  public static double probability(double logOdds) {
+  public static double sigmoid(double logOdds) {
     return 1 / (1 + StrictMath.exp(-logOdds));
   }
 }

@@ -32,13 +32,13 @@ record RareClassAnalysis(ClassificationFindings all, ToIntFunction<ItemPosition>
     ClassFigures own = all.classes().get(rare[0]);
     RareClass asItIs = RareClass.of(own);
     if (all.classes().size() > 2) {
-      return all.followsTheLabels() ? asItIs : null;
+      return all.beatsChance() ? asItIs : null;
     }
     RocAnalysis thresholds = new RocAnalysis(all.answers());
-    if (!ranksWell(thresholds.rocArea())) {
+    if (!ranksWell(thresholds.rocAuc())) {
       return null;
     }
-    ThresholdCurve.Point proposed = thresholds.at(thresholds.proposed());
+    ThresholdCurve.Point proposed = thresholds.at(thresholds.proposedThreshold());
     return ClassificationFindings.isMissed(own) && proposed.recall() > asItIs.recall()
         ? new RareClass(own.name(), proposed.recall(), proposed.precision(), proposed.threshold())
         : asItIs;

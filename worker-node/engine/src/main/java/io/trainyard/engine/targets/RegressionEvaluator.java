@@ -33,10 +33,10 @@ final class RegressionEvaluator implements Evaluator {
     for (int item = 0; item < batch.items(); item++) {
       double actual = numbers.actual(batch, item);
       RegressionLoss scale = numbers.loss();
-      double answer = scale.limited(answers[item]);
+      double answer = scale.clipOutput(answers[item]);
       loss += scale.loss(answer, scale.encode(actual));
       residuals.add(scale.residual(answer, actual));
-      add(actual, scale.targets().valueOf(answer));
+      add(actual, scale.scaling().valueOf(answer));
     }
   }
 
@@ -86,6 +86,6 @@ final class RegressionEvaluator implements Evaluator {
       return sorted[(int) Math.ceil(9.0 * (count + 1) / 10) - 1];
     }
     double squared = Arrays.stream(sorted).map(off -> off * off).sum();
-    return count == 0 ? RegressionTarget.GUESSING_MARGIN : STUDENT[count - 1] * Math.sqrt(squared / count);
+    return count == 0 ? RegressionTarget.BASELINE_MARGIN : STUDENT[count - 1] * Math.sqrt(squared / count);
   }
 }

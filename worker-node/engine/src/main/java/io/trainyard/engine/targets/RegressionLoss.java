@@ -11,11 +11,11 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   record IntervalBound(double shift, double factor) {}
 
   /** Turns answers into values. */
-  NumberLabel.Targets targets();
+  NumberLabel.Targets scaling();
 
   /** The value that is learned in place of a true one: itself, unless it is an outlier. */
-  default double learned(double value) {
-    return Math.max(targets().lowest(), Math.min(targets().highest(), value));
+  default double clipLabel(double value) {
+    return Math.max(scaling().lowest(), Math.min(scaling().highest(), value));
   }
 
   /** A true value as {@link #loss} and {@link #gradient} take it. */
@@ -27,16 +27,16 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   double gradient(double answer, double encoded);
 
   /** The shift with which these answers add up to their labels, as those are learned. */
-  double balancingShift(List<HeldOutPrediction> heldOut);
+  double biasCorrection(List<HeldOutPrediction> heldOut);
 
-  /** See {@link Target#guessingLoss}. */
-  double guessingLoss();
+  /** See {@link Target#baselineLoss}. */
+  double baselineLoss();
 
   /** The smallest margin whose range holds a true value. */
   double residual(double answer, double value);
 
   /** The low end for a negative margin, the high end for a positive one. */
-  IntervalBound rangeEnd(double margin);
+  IntervalBound intervalBound(double margin);
 
   /**
    * Of a predicted value from a true one, on a scale on which small and large values scatter alike.
@@ -44,7 +44,7 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   double distance(double predicted, double value);
 
   /** The nearest answer that a model can give. */
-  default double limited(double answer) {
-    return Math.max(targets().least(), Math.min(targets().most(), answer));
+  default double clipOutput(double answer) {
+    return Math.max(scaling().least(), Math.min(scaling().most(), answer));
   }
 }

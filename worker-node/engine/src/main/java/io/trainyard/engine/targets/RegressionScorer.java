@@ -33,13 +33,13 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   private static final double EXPLAINED = 0.5;
 
   @Override
-  public NumberPrediction judge(ItemPosition position, double[] label, float[] outputs) {
-    double predicted = target.loss().targets().valueOf(calibration.apply(outputs)[0]);
+  public NumberPrediction score(ItemPosition position, double[] label, float[] outputs) {
+    double predicted = target.loss().scaling().valueOf(calibration.apply(outputs)[0]);
     return new NumberPrediction(position, label[0], predicted, target.loss().distance(predicted, label[0]));
   }
 
   @Override
-  public double distance(double[] label, double[] other) {
+  public double labelDistance(double[] label, double[] other) {
     return Math.abs(other[0] - label[0]);
   }
 
@@ -64,19 +64,19 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   }
 
   @Override
-  public double squaredErrorOfBadItem(double meanError) {
+  public double squaredErrorOfMistake(double meanError) {
     return meanError == 0 ? 1 : meanError * meanError;
   }
 
   @Override
-  public Gain gainOfMean(ItemPosition position, double[] label, List<float[]> members) {
-    double error = average(members, outputs -> judge(position, label, outputs).error());
-    return new Gain(error - judge(position, label, Vectors.mean(members)).error(), error);
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
+    double error = average(members, outputs -> score(position, label, outputs).error());
+    return new Gain(error - score(position, label, Vectors.mean(members)).error(), error);
   }
 
   /** A paired test against the {@link #guess}. */
   @Override
-  public boolean followsTheLabels(List<ScoredPrediction> answers) {
+  public boolean beatsChance(List<ScoredPrediction> answers) {
     double guess = guess(answers);
     ToDoubleFunction<NumberPrediction> gain =
         target.deviance().isPresent()
@@ -84,16 +84,16 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
                 Math.pow(target.loss().distance(guess, item.actual()), 2)
                     - Math.pow(item.residual(), 2)
             : item -> NaiveBaseline.error(guess, item.actual()) - item.error();
-    return SampleMean.of(own(answers).stream().mapToDouble(gain)).isClearlyPositive();
+    return SampleMean.of(own(answers).stream().mapToDouble(gain)).isSignificantlyPositive();
   }
 
   @Override
-  public Stream<ScoredPrediction> worst(List<ScoredPrediction> answers) {
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
     return largestFirst(answers, NumberPrediction::error).map(ScoredPrediction.class::cast);
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtful(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
     double usual = exceededByOneIn(10, heldOut, NumberPrediction::residual);
     double guess = guess(heldOut);
     boolean explained =
@@ -132,7 +132,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
 
   /** Evenly drawn. */
   @Override
-  public List<NumberErrors.Point> points(List<ScoredPrediction> answers) {
+  public List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> answers) {
     List<NumberPrediction> all = own(answers);
     int count = Math.min(MAX_POINTS, all.size());
     return IntStream.range(0, count)

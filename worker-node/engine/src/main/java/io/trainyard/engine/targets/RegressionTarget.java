@@ -21,11 +21,11 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 /**
  * A number. Its loss says on which scale the answer is.
  *
- * @param balanced whether one shift makes the held-out answers add up
+ * @param biasCorrected whether one shift makes the held-out answers add up
  */
-public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean balanced) implements Target {
+public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean biasCorrected) implements Target {
   /** Holds nine in ten normally distributed targets; for a network that was not validated. */
-  public static final double GUESSING_MARGIN = 1.645;
+  public static final double BASELINE_MARGIN = 1.645;
 
   /** Nine in ten normally distributed errors are within so many times their mean size. */
   private static final double MARGIN_OF_SPREAD = 2.06;
@@ -50,7 +50,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   /** What the answers stand for, as {@link Sums#answer} says it. */
-  public String answer() {
+  public String predictionType() {
     if (deviance().isPresent()) {
       return Sums.EXPECTED;
     }
@@ -58,7 +58,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public int outputs() {
+  public int outputSize() {
     return 1;
   }
 
@@ -68,8 +68,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public double guessingLoss() {
-    return loss.guessingLoss();
+  public double baselineLoss() {
+    return loss.baselineLoss();
   }
 
   /** Without weights, the first answer is the mean, however large the inputs are. */
@@ -82,7 +82,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public void encode(Batch batch, float[] answers) {
+  public void encodeTargets(Batch batch, float[] answers) {
     for (int item = 0; item < batch.items(); item++) {
       answers[item] = target(batch, item);
     }
@@ -94,7 +94,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
     float encoded = target(batch, item);
     double lost = loss.loss(answer[0], encoded);
     answer[0] = (float) (weight * loss.gradient(answer[0], encoded));
@@ -105,7 +105,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   public Score score(Batch batch, float[] answers) {
     double sum = 0;
     for (int item = 0; item < batch.items(); item++) {
-      sum += Math.abs(loss.targets().valueOf(answers[item]) - actual(batch, item));
+      sum += Math.abs(loss.scaling().valueOf(answers[item]) - actual(batch, item));
     }
     return metric().of(sum / batch.items());
   }
@@ -116,7 +116,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public int classes() {
+  public int classCount() {
     return 0;
   }
 
@@ -133,7 +133,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
 
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
-    Double shift = balanced ? loss.balancingShift(heldOut) : null;
+    Double shift = biasCorrected ? loss.biasCorrection(heldOut) : null;
     return new Calibration(
         null,
         evaluate(new Calibration(null, null, null, shift).apply(heldOut)).margin(),
@@ -142,7 +142,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public EvaluationResult calibrated(
+  public EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
     List<HeldOutPrediction> tested =
         heldOut.stream().filter(item -> item.split() == Split.TEST).toList();
@@ -154,8 +154,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
    * only for averages, so the margin shrinks by a tenth at most.
    */
   @Override
-  public Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
-    if (balanced) {
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+    if (biasCorrected) {
       return calibrate(single);
     }
     double ofOne = Objects.requireNonNull(evaluate(single).margin());
@@ -166,7 +166,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public Scorer judge(List<String> names, Calibration calibration) {
+  public Scorer scorer(List<String> names, Calibration calibration) {
     return new RegressionScorer(this, calibration);
   }
 
@@ -181,8 +181,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   private double valueAt(float answer, double margin) {
-    RegressionLoss.IntervalBound end = loss.rangeEnd(margin);
-    return end.factor() * loss.targets().valueOf(loss.limited(answer) + end.shift());
+    RegressionLoss.IntervalBound end = loss.intervalBound(margin);
+    return end.factor() * loss.scaling().valueOf(loss.clipOutput(answer) + end.shift());
   }
 
   double actual(Batch batch, int item) {

@@ -52,7 +52,7 @@ final class RocAnalysis {
     return new ThresholdCurve(
         names.get(all.secondIsPositive ? 1 : 0),
         names.get(1),
-        all.rocArea(),
+        all.rocAuc(),
         all.averagePrecision(),
         all.thresholds().mapToObj(all::at).toList());
   }
@@ -66,7 +66,7 @@ final class RocAnalysis {
                 sorted ->
                     IntStream.range(0, STEPS / 2)
                         .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
-    return Stream.of(even, crowded.map(RocAnalysis::rounded), DoubleStream.of(proposed()))
+    return Stream.of(even, crowded.map(RocAnalysis::rounded), DoubleStream.of(proposedThreshold()))
         .flatMapToDouble(some -> some)
         .sorted()
         .distinct();
@@ -76,7 +76,7 @@ final class RocAnalysis {
    * The mean probability. If the answers are calibrated, it is the share of the class, and gives
    * the best balanced accuracy. No label chooses it, so its figures are not flattered.
    */
-  double proposed() {
+  double proposedThreshold() {
     double mean =
         DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond))
             .average()
@@ -106,7 +106,7 @@ final class RocAnalysis {
   }
 
   /** The share of all pairs that are in the right order; a tie counts half. */
-  double rocArea() {
+  double rocAuc() {
     return Arrays.stream(ofSecond)
             .map(score -> (below(ofFirst, score) + below(ofFirst, Math.nextUp(score))) / 2.0)
             .sum()

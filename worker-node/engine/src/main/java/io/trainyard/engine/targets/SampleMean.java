@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /** The mean of some values, with its standard error. */
-public record SampleMean(double value, double error) {
+public record SampleMean(double value, double standardError) {
 
   public static SampleMean of(DoubleStream stream) {
     double[] values = stream.toArray();
@@ -20,17 +20,17 @@ public record SampleMean(double value, double error) {
   }
 
   /** Whether chance alone would hardly put the mean so far above 0. */
-  public boolean isClearlyPositive() {
-    return value > 2 * error;
+  public boolean isSignificantlyPositive() {
+    return value > 2 * standardError;
   }
 
   /** The same for both directions. */
-  public boolean isClearlyNotZero() {
-    return Math.abs(value) > 2 * error;
+  public boolean isSignificantlyNonZero() {
+    return Math.abs(value) > 2 * standardError;
   }
 
   /** For means of different items. */
   public SampleMean minus(SampleMean other) {
-    return new SampleMean(value - other.value, Math.hypot(error, other.error));
+    return new SampleMean(value - other.value, Math.hypot(standardError, other.standardError));
   }
 }

@@ -14,7 +14,7 @@ public interface ScoredPrediction {
   List<Double> labelValues();
 
   /** The answer in the same form. */
-  List<Double> answerValues();
+  List<Double> predictedValues();
 
   /** With the calibrated probabilities of the predicted and of the actual class. */
   record ClassPrediction(ItemPosition position, int actual, int predicted, float ofPredicted, float ofActual)
@@ -31,7 +31,7 @@ public interface ScoredPrediction {
     }
 
     @Override
-    public List<Double> answerValues() {
+    public List<Double> predictedValues() {
       return List.of((double) predicted);
     }
   }
@@ -51,7 +51,7 @@ public interface ScoredPrediction {
     }
 
     @Override
-    public List<Double> answerValues() {
+    public List<Double> predictedValues() {
       return List.of(predicted);
     }
   }

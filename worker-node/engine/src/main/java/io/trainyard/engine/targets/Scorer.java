@@ -21,46 +21,46 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Scorer {
   /** A smaller difference between the shares of right answers is not worth a finding. */
-  double MIN_OVERFITTING = 0.1;
+  double MIN_OVERFITTING_GAP = 0.1;
 
   /**
    * What the mean of several networks gains on one item.
    *
    * @param whole what the gain is a share of
    */
-  record Gain(double gained, double whole) {}
+  record Gain(double improvement, double scale) {}
 
   /**
    * Puts an answer beside its label. The other methods take only such answers.
    *
    * @param outputs of the model's networks, not calibrated
    */
-  ScoredPrediction judge(ItemPosition position, double[] label, float[] outputs);
+  ScoredPrediction score(ItemPosition position, double[] label, float[] outputs);
 
   /** The error of answering with one label where the other is right. */
-  double distance(double[] label, double[] other);
+  double labelDistance(double[] label, double[] other);
 
   /** With the baseline, and the interval of so many independent items. Needs an answer. */
   Estimate estimate(List<ScoredPrediction> answers, double independentItems);
 
   /** The square of the error that a bad item has, among items with this mean error. */
-  double squaredErrorOfBadItem(double meanError);
+  double squaredErrorOfMistake(double meanError);
 
   /** Takes the outputs of each network for one item. */
-  Gain gainOfMean(ItemPosition position, double[] label, List<float[]> members);
+  Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members);
 
   /** Whether the answers clearly tell more than guessing, whatever the estimate says. */
-  boolean followsTheLabels(List<ScoredPrediction> answers);
+  boolean beatsChance(List<ScoredPrediction> answers);
 
   /** The mistakes in the order in which users see them. */
-  Stream<ScoredPrediction> worst(List<ScoredPrediction> answers);
+  Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers);
 
   /**
    * The answers that contradict their labels firmly, the firmest first.
    *
    * @param heldOut those of them that show which mistakes are usual; at least one
    */
-  Stream<ScoredPrediction> doubtful(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut);
+  Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut);
 
   /** The answer in the words and digits that users see. */
   AssessedItem describe(ScoredPrediction answer, List<AssessedItem.Place> similar);
@@ -85,20 +85,20 @@ public interface Scorer {
   }
 
   /** Precision and recall of each class. */
-  default List<ClassFigures> classFigures(List<ScoredPrediction> answers) {
+  default List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
     return List.of();
   }
 
-  default List<ConfusionCell> confusion(List<ScoredPrediction> answers) {
+  default List<ConfusionCell> confusionMatrix(List<ScoredPrediction> answers) {
     return List.of();
   }
 
-  default @Nullable ThresholdCurve curve(List<ScoredPrediction> answers) {
+  default @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> answers) {
     return null;
   }
 
   /** True and predicted numbers of some items. */
-  default List<NumberErrors.Point> points(List<ScoredPrediction> answers) {
+  default List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> answers) {
     return List.of();
   }
 }

@@ -4,10 +4,10 @@ import io.trainyard.contract.dataset.NumberLabel;
 import java.util.List;
 
 /** Learns the mean of the targets. If these are logarithms, that gives a typical value. */
-record SquaredErrorLoss(NumberLabel.Targets targets) implements RegressionLoss {
+record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
   @Override
   public double encode(double value) {
-    return targets.targetOf(value);
+    return scaling.targetOf(value);
   }
 
   @Override
@@ -22,30 +22,30 @@ record SquaredErrorLoss(NumberLabel.Targets targets) implements RegressionLoss {
 
   /** Only for targets that are no logarithms. */
   @Override
-  public double balancingShift(List<HeldOutPrediction> heldOut) {
+  public double biasCorrection(List<HeldOutPrediction> heldOut) {
     return heldOut.stream()
-        .mapToDouble(item -> encode(item.label()[0]) - limited(item.answer()[0]))
+        .mapToDouble(item -> encode(item.label()[0]) - clipOutput(item.outputs()[0]))
         .average()
         .orElse(0);
   }
 
   @Override
-  public double guessingLoss() {
+  public double baselineLoss() {
     return 1;
   }
 
   @Override
   public double residual(double answer, double value) {
-    return Math.abs(answer - targets.answerFor(value));
+    return Math.abs(answer - scaling.answerFor(value));
   }
 
   @Override
-  public IntervalBound rangeEnd(double margin) {
+  public IntervalBound intervalBound(double margin) {
     return new IntervalBound(margin, 1);
   }
 
   @Override
   public double distance(double predicted, double value) {
-    return residual(targets.answerFor(predicted), value);
+    return residual(scaling.answerFor(predicted), value);
   }
 }

@@ -14,13 +14,13 @@ import org.deeplearning4j.nn.conf.layers.OutputLayer;
  */
 public interface Target {
   /** The numbers in the network's answer for one item. */
-  int outputs();
+  int outputSize();
 
   /** What scores measure. */
   ScoreMetric metric();
 
   /** The loss of a network that knows nothing and says so. */
-  double guessingLoss();
+  double baselineLoss();
 
   /**
    * Present if answers are expected values of a skewed amount. Only this loss can then choose among
@@ -38,7 +38,7 @@ public interface Target {
    *
    * @param answers receives the perfect answers or what the {@link #deviance} takes, item by item
    */
-  void encode(Batch batch, float[] answers);
+  void encodeTargets(Batch batch, float[] answers);
 
   /**
    * Does what the activation of the last layer does: turns an item's sums into its answer, in
@@ -51,7 +51,7 @@ public interface Target {
    *
    * @param weight multiplies both
    */
-  double lossAndError(Batch batch, int item, float weight, float[] answer);
+  double lossAndGradient(Batch batch, int item, float weight, float[] answer);
 
   /** The score of one batch. */
   Score score(Batch batch, float[] answers);
@@ -59,7 +59,7 @@ public interface Target {
   Evaluator newEvaluator();
 
   /** Of how many classes each label is exactly one; 0 if labels are something else. */
-  int classes();
+  int classCount();
 
   /** For each item its stratum, of which each fold gets an even part. */
   int[] strata(int items, IntFunction<double[]> labelOf);
@@ -71,24 +71,24 @@ public interface Target {
   Calibration calibrate(List<HeldOutPrediction> heldOut);
 
   /** Calibrates the mean of several networks by the answers of single ones. */
-  Calibration calibrateMean(List<HeldOutPrediction> single, EnsemblePredictions ensemble);
+  Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble);
 
   /** The judge of the answers of a model with this calibration. */
-  Scorer judge(List<String> names, Calibration calibration);
+  Scorer scorer(List<String> names, Calibration calibration);
 
   /** The result of the finished model on the test split, if its calibration can change that. */
-  default EvaluationResult calibrated(
+  default EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
     return test;
   }
 
-  /** What {@link #encode} gives for a label of one value. */
-  default float[] perfectAnswer(double label) {
+  /** What {@link #encodeTargets} gives for a label of one value. */
+  default float[] targetsFor(double label) {
     Batch item = new Batch(1, new int[0]);
     item.add(new float[0]);
     item.labels()[0] = label;
-    float[] answer = new float[outputs()];
-    encode(item, answer);
+    float[] answer = new float[outputSize()];
+    encodeTargets(item, answer);
     return answer;
   }
 
@@ -99,7 +99,7 @@ public interface Target {
     label.add(new float[0]);
     for (HeldOutPrediction item : answers) {
       label.setOnlyLabel(item.label());
-      evaluator.add(label, item.answer());
+      evaluator.add(label, item.outputs());
     }
     return evaluator.result();
   }

@@ -23,24 +23,24 @@ final class TemperatureFitter {
   static double fit(List<HeldOutPrediction> heldOut) {
     long right =
         heldOut.stream()
-            .filter(answer -> Vectors.argMax(answer.answer()) == answer.label()[0])
+            .filter(answer -> Vectors.argMax(answer.outputs()) == answer.label()[0])
             .count();
     return reaching(
-        (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutPrediction::answer).toList());
+        (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutPrediction::outputs).toList());
   }
 
   /**
    * The mean of several networks is less sure than each of them, but not less right. This returns
    * the temperature that makes it as sure as they are with theirs.
    */
-  static double forMean(double ofOne, EnsemblePredictions answers) {
+  static double fitEnsemble(double ofOne, EnsemblePredictions answers) {
     return reaching(confidence(answers.single(), ofOne), answers.means());
   }
 
   /** Confidence falls as the temperature rises. */
   private static double reaching(double wanted, List<float[]> answers) {
-    double low = TemperatureScaling.LOWEST;
-    double high = TemperatureScaling.HIGHEST;
+    double low = TemperatureScaling.MIN_TEMPERATURE;
+    double high = TemperatureScaling.MAX_TEMPERATURE;
     for (int i = 0; i < HALVINGS; i++) {
       double middle = Math.sqrt(low * high);
       if (confidence(answers, middle) >= wanted) {

@@ -3,16 +3,16 @@ package io.trainyard.engine.targets;
 /** Makes probabilities more or less confident, as dividing the logits would (Guo et al., 2017). */
 public final class TemperatureScaling {
 
-  public static final double LOWEST = 0.1;
-  public static final double HIGHEST = 20;
+  public static final double MIN_TEMPERATURE = 0.1;
+  public static final double MAX_TEMPERATURE = 20;
 
   /** Keeps logarithms finite, and clear of subnormal floats. */
   public static final float MIN_PROBABILITY = 1e-30f;
 
   private TemperatureScaling() {}
 
-  public static boolean isPossible(double temperature) {
-    return temperature >= LOWEST && temperature <= HIGHEST;
+  public static boolean isValid(double temperature) {
+    return temperature >= MIN_TEMPERATURE && temperature <= MAX_TEMPERATURE;
   }
 
   /** Returns new probabilities, which are surer if the temperature is below 1. */

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param unit about the mean of the label
  */
-public record TweedieDeviance(double unit, NumberLabel.Targets targets) implements RegressionLoss {
+public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implements RegressionLoss {
   /** Answers beyond it only occur in a diverging training, and would overflow. */
   static final double LARGEST_ANSWER = 30;
 
@@ -40,53 +40,53 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
   }
 
   @Override
-  public double learned(double value) {
-    return Math.max(0, Math.min(HEADROOM * targets.highest(), value));
+  public double clipLabel(double value) {
+    return Math.max(0, Math.min(HEADROOM * scaling.highest(), value));
   }
 
   @Override
   public double encode(double value) {
-    return learned(value) / unit;
+    return clipLabel(value) / unit;
   }
 
   @Override
   public double loss(double answer, double encoded) {
-    double root = root(answer);
+    double root = sqrtMean(answer);
     double off = Math.sqrt(encoded) - root;
     return 4 * off * off / root;
   }
 
   @Override
   public double gradient(double answer, double encoded) {
-    double root = root(answer);
+    double root = sqrtMean(answer);
     return 2 * (root - encoded / root);
   }
 
   /** The square root of the expected value in units. */
-  public static double root(double answer) {
+  public static double sqrtMean(double answer) {
     return StrictMath.exp(Math.max(-LARGEST_ANSWER, Math.min(LARGEST_ANSWER, answer)) / 2);
   }
 
   /** Guessing loses up to 8, and a batch with one of very few amounts twice that. */
   @Override
-  public double guessingLoss() {
+  public double baselineLoss() {
     return 16;
   }
 
   /** Relative, so that all zeros have the same residual, and a range has room for all or none. */
   @Override
   public double residual(double answer, double value) {
-    return Math.abs(value / targets.valueOf(answer) - 1);
+    return Math.abs(value / scaling.valueOf(answer) - 1);
   }
 
   @Override
-  public IntervalBound rangeEnd(double margin) {
+  public IntervalBound intervalBound(double margin) {
     return new IntervalBound(0, Math.max(0, 1 + margin));
   }
 
   @Override
   public double distance(double predicted, double value) {
-    return Math.sqrt(loss(targets.answerFor(predicted), Math.max(0, value) / unit));
+    return Math.sqrt(loss(scaling.answerFor(predicted), Math.max(0, value) / unit));
   }
 
   /**
@@ -94,10 +94,10 @@ public record TweedieDeviance(double unit, NumberLabel.Targets targets) implemen
    * side keeps it finite.
    */
   @Override
-  public double balancingShift(List<HeldOutPrediction> heldOut) {
+  public double biasCorrection(List<HeldOutPrediction> heldOut) {
     double actual = heldOut.stream().mapToDouble(item -> encode(item.label()[0])).sum();
     double predicted =
-        heldOut.stream().mapToDouble(item -> encode(targets.valueOf(item.answer()[0]))).sum();
+        heldOut.stream().mapToDouble(item -> encode(scaling.valueOf(item.outputs()[0]))).sum();
     return StrictMath.log((actual + 1) / (predicted + 1));
   }
 }

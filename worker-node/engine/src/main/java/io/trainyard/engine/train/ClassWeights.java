@@ -18,7 +18,7 @@ public final class ClassWeights {
   private ClassWeights() {}
 
   public static boolean isBalanced(NetworkLayout layout, Hyperparameters hyperparameters) {
-    return layout.target().classes() > 0
+    return layout.target().classCount() > 0
         && hyperparameters
             .get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model())
             .equals("balanced");

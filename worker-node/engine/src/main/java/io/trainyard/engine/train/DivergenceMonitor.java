@@ -28,7 +28,7 @@ final class DivergenceMonitor implements AutoCloseable {
     this.tracker = tracker;
     this.earlyStopping = earlyStopping;
     this.explosionDetector =
-        new ExplosionDetector(job.layout().target().guessingLoss(), from.lastLoss(), from.epoch());
+        new ExplosionDetector(job.layout().target().baselineLoss(), from.lastLoss(), from.epoch());
     this.fallback = new FallbackNetwork(network, explosionDetector);
   }
 

@@ -241,7 +241,7 @@ public final class TrainingLoop implements RunningTraining {
 
   private HeldOutSample heldOutSample() {
     return HeldOutSample.of(
-        job.validation().items() + job.test().items(), job.layout().target().outputs());
+        job.validation().items() + job.test().items(), job.layout().target().outputSize());
   }
 
   private SplitEvaluator.OutputSink validationReceiver() {

@@ -24,7 +24,7 @@ public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
   }
 
   /** Turns the network's answers for a batch into the weighted mean with the trees, in place. */
-  public float[] mixInto(float[] answers, Batch batch) {
+  public float[] blendInto(float[] answers, Batch batch) {
     if (byKind.isEmpty()) {
       return answers;
     }
@@ -35,7 +35,7 @@ public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
     int inputs = batch.features().length / batch.capacity();
     for (TreeEnsemble trees : byKind.values()) {
       for (int item = 0; trees.weight() > 0 && item < batch.items(); item++) {
-        float[] answer = trees.answer(batch.features(), item * inputs);
+        float[] answer = trees.predict(batch.features(), item * inputs);
         for (int i = 0; i < answer.length; i++) {
           answers[item * answer.length + i] += trees.weight() * answer[i];
         }

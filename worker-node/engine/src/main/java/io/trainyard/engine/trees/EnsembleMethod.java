@@ -5,7 +5,7 @@ import java.util.function.IntPredicate;
 /** What the trees of one {@link TreeKind} fit. For one thread. */
 sealed interface EnsembleMethod permits GradientBoosting, RandomForest {
   /** The sums before the first tree. */
-  float[] start();
+  float[] initialScores();
 
   /** Whether the sums go through a softmax. */
   boolean hasSoftmax();
@@ -14,13 +14,13 @@ sealed interface EnsembleMethod permits GradientBoosting, RandomForest {
   IntPredicate prepareTree(GradientsAndHessians gradients);
 
   /** The value of a leaf from the sums of its rows: a step of Newton's method. */
-  default double leaf(double gradient, double hessian, TreeHyperparameters.Growth growth) {
-    return -growth.rate() * gradient / (hessian + growth.l2());
+  default double leafValue(double gradient, double hessian, TreeHyperparameters.Growth growth) {
+    return -growth.learningRate() * gradient / (hessian + growth.lambdaL2());
   }
 
   /** Follows each tree, once its leaves have their values. */
   default void add(TreeNode root, BinnedColumn[] columns) {}
 
   /** The value of the second of two classes in a leaf. */
-  float mirror(float ofFirstClass);
+  float secondClassValue(float ofFirstClass);
 }

@@ -29,8 +29,8 @@ final class FeatureMatrix {
   private final int width;
   private final int rows;
   private final float[] cells;
-  private final float[] wanted;
-  private final List<TargetEncoding> means = new ArrayList<>();
+  private final float[] targets;
+  private final List<TargetEncoding> encodings = new ArrayList<>();
   private int filled;
 
   private FeatureMatrix(int inputs, int outputs, OneHotDetector survey, long items, int folds) {
@@ -41,9 +41,9 @@ final class FeatureMatrix {
     this.rows =
         (int)
             Math.min(
-                items, Math.max(1, TreeHyperparameters.mostCells(outputs, folds) / (width + outputs)));
+                items, Math.max(1, TreeHyperparameters.maxCells(outputs, folds) / (width + outputs)));
     this.cells = new float[rows * width];
-    this.wanted = new float[rows * outputs];
+    this.targets = new float[rows * outputs];
   }
 
   /** Empty if stopped. */
@@ -55,7 +55,7 @@ final class FeatureMatrix {
     if (!read(split, inputs, items, survey::add, stopped)) {
       return Optional.empty();
     }
-    FeatureMatrix matrix = new FeatureMatrix(inputs, target.outputs(), survey, items, folds);
+    FeatureMatrix matrix = new FeatureMatrix(inputs, target.outputSize(), survey, items, folds);
     if (!read(split, inputs, matrix.rows, matrix.filler(target), stopped)) {
       return Optional.empty();
     }
@@ -86,8 +86,8 @@ final class FeatureMatrix {
       for (int column = 0; column < plain.length; column++) {
         cells[filled * width + column] = batch.features()[item * inputs + plain[column]];
       }
-      float[] answer = target.perfectAnswer(batch.labels()[item]);
-      System.arraycopy(answer, 0, wanted, filled++ * outputs, outputs);
+      float[] answer = target.targetsFor(batch.labels()[item]);
+      System.arraycopy(answer, 0, targets, filled++ * outputs, outputs);
     };
   }
 
@@ -102,10 +102,10 @@ final class FeatureMatrix {
   /** What one mean of a category averages, for each row. */
   private double[] averaged(int mean) {
     double[] values = new double[rows];
-    for (int i = 0; i < wanted.length; i++) {
+    for (int i = 0; i < targets.length; i++) {
       int output = i % outputs;
       boolean counts = outputs > MAX_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
-      values[i / outputs] += counts ? wanted[i] : 0;
+      values[i / outputs] += counts ? targets[i] : 0;
     }
     return values;
   }
@@ -117,9 +117,9 @@ final class FeatureMatrix {
           new TargetEncoding(
               category.first(), category.end() - category.first(), values, averaged(number));
       for (int row = 0; row < rows; row++) {
-        cells[row * width + plain.length + means.size()] = mean.ofRow(row);
+        cells[row * width + plain.length + encodings.size()] = mean.ofRow(row);
       }
-      means.add(mean);
+      encodings.add(mean);
     }
   }
 
@@ -148,24 +148,24 @@ final class FeatureMatrix {
   }
 
   /** The right outputs, row by row. */
-  float[] wanted() {
-    return wanted;
+  float[] targets() {
+    return targets;
   }
 
   /** The mean of a function of the right outputs. */
   double meanOf(DoubleUnaryOperator function) {
-    return IntStream.range(0, wanted.length)
-        .mapToDouble(i -> wanted[i])
+    return IntStream.range(0, targets.length)
+        .mapToDouble(i -> targets[i])
         .map(function)
         .average()
         .orElseThrow();
   }
 
   int classOf(int row) {
-    return Vectors.argMax(wanted, row * outputs, outputs);
+    return Vectors.argMax(targets, row * outputs, outputs);
   }
 
-  int[] rowsOfClasses() {
+  int[] classCounts() {
     int[] counts = new int[outputs];
     for (int row = 0; row < rows; row++) {
       counts[classOf(row)]++;
@@ -173,8 +173,8 @@ final class FeatureMatrix {
     return counts;
   }
 
-  List<TargetEncoding> means() {
-    return means;
+  List<TargetEncoding> encodings() {
+    return encodings;
   }
 
   /** The input of {@link TreeEnsemble} that a column is. */

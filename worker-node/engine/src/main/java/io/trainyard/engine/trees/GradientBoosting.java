@@ -19,8 +19,8 @@ final class GradientBoosting implements EnsembleMethod {
 
   GradientBoosting(FeatureMatrix rows, Target target, boolean balanced) {
     this.target = target;
-    this.wanted = rows.wanted();
-    this.outputs = target.outputs();
+    this.wanted = rows.targets();
+    this.outputs = target.outputSize();
     this.start = hasSoftmax() ? logShares(rows) : new float[outputs];
     this.balanced = balanced;
     this.tweedie = target.deviance().isPresent();
@@ -31,7 +31,7 @@ final class GradientBoosting implements EnsembleMethod {
   }
 
   private static float[] logShares(FeatureMatrix rows) {
-    int[] counts = rows.rowsOfClasses();
+    int[] counts = rows.classCounts();
     float[] logs = new float[counts.length];
     for (int i = 0; i < logs.length; i++) {
       logs[i] = (float) StrictMath.log((counts[i] + 0.5) / rows.rows());
@@ -44,13 +44,13 @@ final class GradientBoosting implements EnsembleMethod {
    * make them memorise the few rare rows.
    */
   @Override
-  public float[] start() {
+  public float[] initialScores() {
     return balanced ? new float[outputs] : start.clone();
   }
 
   @Override
   public boolean hasSoftmax() {
-    return target.classes() > 0;
+    return target.classCount() > 0;
   }
 
   @Override
@@ -65,7 +65,7 @@ final class GradientBoosting implements EnsembleMethod {
   /** The hessian of the softmax is doubled, because all its inputs move at once. */
   private void setGradients(int row, float[] answer, GradientsAndHessians gradients) {
     if (tweedie) {
-      double root = TweedieDeviance.root(sums[row]);
+      double root = TweedieDeviance.sqrtMean(sums[row]);
       gradients.set(
           row, 0, (float) (root - wanted[row] / root), (float) (root + wanted[row] / root) / 2);
       return;
@@ -91,7 +91,7 @@ final class GradientBoosting implements EnsembleMethod {
   }
 
   @Override
-  public float mirror(float ofFirstClass) {
+  public float secondClassValue(float ofFirstClass) {
     return -ofFirstClass;
   }
 }

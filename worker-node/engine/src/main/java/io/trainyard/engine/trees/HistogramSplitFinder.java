@@ -26,7 +26,7 @@ final class HistogramSplitFinder {
     this.gradients = gradients;
     this.growth = growth;
     this.stride = gradients.stride();
-    this.histogram = new double[growth.bins() * stride];
+    this.histogram = new double[growth.maxBins() * stride];
     this.lower = new double[stride];
   }
 
@@ -82,13 +82,13 @@ final class HistogramSplitFinder {
       lowerWeight += lower[i + 1];
       higherWeight += higher;
     }
-    double least = growth.leastWeight() * stride / 2;
+    double least = growth.minSumHessian() * stride / 2;
     boolean best = score > bestScore && lowerWeight >= least && higherWeight >= least;
     bestScore = best ? score : bestScore;
     return best;
   }
 
   private double score(double gradient, double hessian) {
-    return gradient * gradient / (hessian + growth.l2());
+    return gradient * gradient / (hessian + growth.lambdaL2());
   }
 }

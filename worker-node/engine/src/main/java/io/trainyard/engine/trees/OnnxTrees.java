@@ -21,10 +21,10 @@ public final class OnnxTrees {
 
   private OnnxTrees(TreeEnsemble trees) {
     this.trees = trees;
-    this.starts = IntStream.range(0, trees.count()).flatMap(trees::nodes).toArray();
+    this.starts = IntStream.range(0, trees.treeCount()).flatMap(trees::nodes).toArray();
     this.treeOf = new int[starts.length];
     this.numberOf = new int[starts.length];
-    for (int tree = 0, node = 0; tree < trees.count(); tree++) {
+    for (int tree = 0, node = 0; tree < trees.treeCount(); tree++) {
       long count = trees.nodes(tree).count();
       for (int number = 0; number < count; number++, node++) {
         treeOf[node] = tree;
@@ -34,7 +34,7 @@ public final class OnnxTrees {
   }
 
   /** Returns the weighted mean of a network's answers and those of the trees for flat items. */
-  public static String mix(OnnxGraph graph, BlendedTrees added, String items, String answers) {
+  public static String blend(OnnxGraph graph, BlendedTrees added, String items, String answers) {
     if (added.byKind().isEmpty()) {
       return answers;
     }

@@ -26,10 +26,10 @@ final class RandomForest implements EnsembleMethod {
     this.logarithmic = target.deviance().isPresent();
     this.shareOfZeros = rows.meanOf(value -> value == 0 ? 1 : 0);
     this.rows = rows;
-    this.outputs = rows.wanted().length / rows.rows();
+    this.outputs = rows.targets().length / rows.rows();
     this.shareOfTree = (float) shareOfTree;
     this.random = random;
-    this.draws = balanced ? balancedDraws(rows.rowsOfClasses()) : new float[0];
+    this.draws = balanced ? balancedDraws(rows.classCounts()) : new float[0];
   }
 
   /**
@@ -46,7 +46,7 @@ final class RandomForest implements EnsembleMethod {
   }
 
   @Override
-  public float[] start() {
+  public float[] initialScores() {
     return new float[outputs];
   }
 
@@ -60,7 +60,7 @@ final class RandomForest implements EnsembleMethod {
     for (int row = 0; row < rows.rows(); row++) {
       float weight = Math.max(1, drawsOf(row));
       for (int i = 0; i < gradients.outputs(); i++) {
-        gradients.set(row, i, -weight * rows.wanted()[row * outputs + i], weight);
+        gradients.set(row, i, -weight * rows.targets()[row * outputs + i], weight);
       }
     }
     return row -> random.nextDouble() < drawsOf(row);
@@ -68,11 +68,11 @@ final class RandomForest implements EnsembleMethod {
 
   /** A leaf of zeros has no logarithm, so each gets up to one row of the usual size. */
   @Override
-  public double leaf(double gradient, double hessian, TreeHyperparameters.Growth growth) {
-    double prior = shareOfZeros + growth.l2();
+  public double leafValue(double gradient, double hessian, TreeHyperparameters.Growth growth) {
+    double prior = shareOfZeros + growth.lambdaL2();
     return logarithmic
-        ? growth.rate() * StrictMath.log((prior - gradient) / (prior + hessian))
-        : EnsembleMethod.super.leaf(gradient, hessian, growth);
+        ? growth.learningRate() * StrictMath.log((prior - gradient) / (prior + hessian))
+        : EnsembleMethod.super.leafValue(gradient, hessian, growth);
   }
 
   private float drawsOf(int row) {
@@ -80,7 +80,7 @@ final class RandomForest implements EnsembleMethod {
   }
 
   @Override
-  public float mirror(float ofFirstClass) {
+  public float secondClassValue(float ofFirstClass) {
     return shareOfTree - ofFirstClass;
   }
 }

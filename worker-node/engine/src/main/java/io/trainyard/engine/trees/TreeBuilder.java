@@ -43,9 +43,9 @@ final class TreeBuilder {
   TreeNode build(IntPredicate usable) {
     TreeNode root = node(0, drawRows(usable), 0);
     Queue<TreeNode> open = new ArrayDeque<>(List.of(root));
-    for (int leaves = 1; leaves < growth.mostLeaves() && !open.isEmpty(); ) {
+    for (int leaves = 1; leaves < growth.maxLeaves() && !open.isEmpty(); ) {
       TreeNode node = open.remove();
-      boolean mayGrow = node.depth < growth.mostDepth() && node.to - node.from > 1;
+      boolean mayGrow = node.depth < growth.maxDepth() && node.to - node.from > 1;
       Split split = mayGrow ? search.best(node, sample, candidates, drawColumns()) : null;
       if (split != null) {
         Branch branch = divide(node, split);
@@ -62,14 +62,14 @@ final class TreeBuilder {
     int count = 0;
     for (int row = 0; row < sample.length; row++) {
       sample[count] = row;
-      count += usable.test(row) && random.nextDouble() < growth.shareOfRows() ? 1 : 0;
+      count += usable.test(row) && random.nextDouble() < growth.baggingFraction() ? 1 : 0;
     }
     return count;
   }
 
   /** Moves random columns to the front of the candidates, and returns how many. */
   private int drawColumns() {
-    int count = Math.min(candidates.length, growth.columns());
+    int count = Math.min(candidates.length, growth.featuresPerSplit());
     for (int i = 0; i < count; i++) {
       int other = i + random.nextInt(candidates.length - i);
       int drawn = candidates[other];

@@ -72,24 +72,24 @@ public final class TreeEnsemble {
     return numbers[0];
   }
 
-  public int count() {
+  public int treeCount() {
     return roots.length;
   }
 
   /** The first trees, with their weight in a model. */
-  public TreeEnsemble first(int count, float weight) {
+  public TreeEnsemble firstTrees(int count, float weight) {
     float[] kept = Arrays.copyOf(numbers, end(roots[count - 1]));
     kept[0] = weight;
     return new TreeEnsemble(kept, inputs, outputs);
   }
 
   /** The answer for an item, whose numbers begin at a position of the array. */
-  public float[] answer(float[] items, int from) {
+  public float[] predict(float[] items, int from) {
     float[] item = withMeans(items, from);
     float[] sums = new float[outputs];
-    for (int tree = 0; tree < count(); tree += SIDE_BY_SIDE) {
+    for (int tree = 0; tree < treeCount(); tree += SIDE_BY_SIDE) {
       addLeaves(
-          Arrays.copyOfRange(roots, tree, Math.min(count(), tree + SIDE_BY_SIDE)), item, sums);
+          Arrays.copyOfRange(roots, tree, Math.min(treeCount(), tree + SIDE_BY_SIDE)), item, sums);
     }
     return answerOf(sums);
   }
@@ -98,7 +98,7 @@ public final class TreeEnsemble {
    * For each of several items, the answers of the first trees, for each of these ascending counts.
    * It is twice as fast as one item after the other, because a tree stays in the processor's cache.
    */
-  public List<float[][]> answers(float[] items, int[] starts, int[] counts) {
+  public List<float[][]> stagedPredict(float[] items, int[] starts, int[] counts) {
     float[][] rows =
         IntStream.of(starts).mapToObj(from -> withMeans(items, from)).toArray(float[][]::new);
     float[][] sums = new float[rows.length][outputs];

@@ -20,29 +20,29 @@ public record TreeEnsembleTrainer(int inputs, Target target, int folds, boolean 
    *
    * @param stopped asked after each tree
    */
-  public Optional<TreeEnsemble> grow(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
+  public Optional<TreeEnsemble> train(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
       throws IOException {
     return FeatureMatrix.of(items, inputs, target, folds, stopped)
-        .flatMap(rows -> grow(kind, rows, new SplittableRandom(seed), stopped));
+        .flatMap(rows -> train(kind, rows, new SplittableRandom(seed), stopped));
   }
 
-  private Optional<TreeEnsemble> grow(
+  private Optional<TreeEnsemble> train(
       TreeKind kind, FeatureMatrix rows, SplittableRandom random, BooleanSupplier stopped) {
-    TreeHyperparameters settings = new TreeHyperparameters(rows.rows(), rows.width(), target.outputs(), folds);
-    TreeHyperparameters.Growth growth = settings.of(kind, leastLeaf(rows));
+    TreeHyperparameters settings = new TreeHyperparameters(rows.rows(), rows.width(), target.outputSize(), folds);
+    TreeHyperparameters.Growth growth = settings.growth(kind, leastLeaf(rows));
     EnsembleMethod ensemble =
         switch (kind) {
           case BOOSTED -> new GradientBoosting(rows, target, balanced);
-          case FOREST -> new RandomForest(rows, target, growth.rate(), balanced, random);
+          case FOREST -> new RandomForest(rows, target, growth.learningRate(), balanced, random);
         };
-    BinnedColumn[] columns = rows.binned(growth.bins(), stopped).orElse(null);
+    BinnedColumn[] columns = rows.binned(growth.maxBins(), stopped).orElse(null);
     if (columns == null) {
       return Optional.empty();
     }
-    GradientsAndHessians gradients = new GradientsAndHessians(rows.rows(), target.outputs());
+    GradientsAndHessians gradients = new GradientsAndHessians(rows.rows(), target.outputSize());
     TreeBuilder builder = new TreeBuilder(columns, rows.rows(), gradients, growth, random);
-    TreeEnsembleWriter trees = new TreeEnsembleWriter(rows, columns, ensemble.start(), ensemble.hasSoftmax());
-    for (int tree = 0; tree < settings.trees(kind); tree++) {
+    TreeEnsembleWriter trees = new TreeEnsembleWriter(rows, columns, ensemble.initialScores(), ensemble.hasSoftmax());
+    for (int tree = 0; tree < settings.treeCount(kind); tree++) {
       TreeNode root = builder.build(ensemble.prepareTree(gradients));
       root.forEachLeaf(leaf -> leaf.values = values(leaf.sums, growth, ensemble));
       ensemble.add(root, columns);
@@ -62,12 +62,12 @@ public record TreeEnsembleTrainer(int inputs, Target target, int folds, boolean 
   }
 
   private float[] values(double[] sums, TreeHyperparameters.Growth growth, EnsembleMethod ensemble) {
-    float[] values = new float[target.outputs()];
+    float[] values = new float[target.outputSize()];
     for (int i = 0; i < sums.length / 2; i++) {
-      values[i] = (float) ensemble.leaf(sums[2 * i], sums[2 * i + 1], growth);
+      values[i] = (float) ensemble.leafValue(sums[2 * i], sums[2 * i + 1], growth);
     }
     if (values.length == 2) {
-      values[1] = ensemble.mirror(values[0]);
+      values[1] = ensemble.secondClassValue(values[0]);
     }
     return values;
   }

@@ -19,8 +19,8 @@ final class TreeEnsembleWriter {
     this.columns = columns;
     this.outputs = start.length;
     this.start = start;
-    append(0, softmax ? 1 : 0, rows.means().size());
-    rows.means().forEach(mean -> append(mean.numbers()));
+    append(0, softmax ? 1 : 0, rows.encodings().size());
+    rows.encodings().forEach(mean -> append(mean.numbers()));
   }
 
   void add(TreeNode root) {

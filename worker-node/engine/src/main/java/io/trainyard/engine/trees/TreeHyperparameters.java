@@ -29,22 +29,22 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
    * @param leastWeight of a leaf: the sum of its hessians, in the mean of the outputs
    */
   record Growth(
-      double rate,
-      int mostDepth,
-      int mostLeaves,
-      double shareOfRows,
-      int columns,
-      int bins,
-      double l2,
-      double leastWeight) {}
+      double learningRate,
+      int maxDepth,
+      int maxLeaves,
+      double baggingFraction,
+      int featuresPerSplit,
+      int maxBins,
+      double lambdaL2,
+      double minSumHessian) {}
 
   /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
-  static int mostCells(int outputs, int folds) {
+  static int maxCells(int outputs, int folds) {
     double affordable = 4 * MAX_WORK / folds / outputs / (MIN_ROUNDS + FOREST_TREES);
     return (int) Math.min(8_000_000, affordable);
   }
 
-  int trees(TreeKind kind) {
+  int treeCount(TreeKind kind) {
     double affordable = MAX_WORK / folds / rows / width / outputs;
     return switch (kind) {
       case BOOSTED -> (int) Math.max(MIN_ROUNDS, Math.min(wantedRounds(), affordable));
@@ -56,13 +56,13 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
     return Math.max(USUAL_ROUNDS, Math.min(MAX_ROUNDS, rows / ROWS_OF_ROUND));
   }
 
-  Growth of(TreeKind kind, double leastLeaf) {
+  Growth growth(TreeKind kind, double leastLeaf) {
     int ofLeaf = 1 + outputs + TreeEnsemble.BRANCH_LENGTH;
-    int leaves = Math.max(8, MAX_NUMBERS / folds / trees(kind) / ofLeaf);
+    int leaves = Math.max(8, MAX_NUMBERS / folds / treeCount(kind) / ofLeaf);
     return switch (kind) {
       case BOOSTED ->
           new Growth(
-              Math.min(HIGHEST_RATE, RATE * wantedRounds() / trees(kind)),
+              Math.min(HIGHEST_RATE, RATE * wantedRounds() / treeCount(kind)),
               /* mostDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
               leaves,
               /* shareOfRows= */ 0.7,

@@ -56,7 +56,7 @@ record AssessedTraining(
         job.hyperparameters().trees() ? LocalTrees.addTo(networks, job) : networks;
     long trained = cpuTime() - start;
     TrainedModel model =
-        ModelCalibrator.addTo(
+        ModelCalibrator.calibrate(
             new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
             job,
             finished.heldOut(),
@@ -86,7 +86,7 @@ record AssessedTraining(
         ByteBuffer.allocate(items.size() * (labels(model).bytes() + Float.BYTES * shape.size()));
     for (AssessmentItemReader.Item item : items) {
       labels(model).write(item.label(), raw);
-      IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.numbers()[at]));
+      IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.features()[at]));
     }
     ChunkCodec codec = new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, labels(model));
     return codec.unpack(raw.array());
@@ -105,7 +105,7 @@ record AssessedTraining(
   /** The score of the model on other items. */
   double score(List<AssessmentItemReader.Item> items) {
     double error =
-        SampleMean.errorOf(new ItemPredictor(training).judged(training.model().networks(), items)).value();
+        SampleMean.errorOf(new ItemPredictor(training).score(training.model().networks(), items)).value();
     return estimate().score().metric().isShare() ? 1 - error : error;
   }
 

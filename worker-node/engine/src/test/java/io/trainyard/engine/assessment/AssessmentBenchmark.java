@@ -147,7 +147,7 @@ final class AssessmentBenchmark {
             new AssessmentItemReader.Item(
                 item.position(),
                 new double[] {(item.label()[0] + 1 + random.nextInt(classes - 1)) % classes},
-                item.numbers()));
+                item.features()));
     return items.stream().map(AssessmentItemReader.Item::position).collect(Collectors.toSet());
   }
 

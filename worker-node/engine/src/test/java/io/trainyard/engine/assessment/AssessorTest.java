@@ -85,7 +85,7 @@ class AssessorTest {
     List<AssessedItem.Place> swapped =
         Stream.of(Split.values())
             .flatMap(split -> training.items(split).stream())
-            .filter(item -> item.numbers()[item.classIndex()] < 4)
+            .filter(item -> item.features()[item.classIndex()] < 4)
             .map(item -> item.position().place())
             .toList();
 
@@ -173,7 +173,7 @@ class AssessorTest {
         training
             .items(Split.valueOf(place.split().toUpperCase(Locale.ROOT)))
             .get((int) place.index())
-            .numbers();
+            .features();
     assertThat(assessment.mistakes().items().get(0).similar())
         .isEqualTo(
             training.items(Split.TRAINING).stream()
@@ -181,7 +181,7 @@ class AssessorTest {
                     Comparator.comparingDouble(
                         other ->
                             IntStream.range(0, 9)
-                                .mapToDouble(i -> Math.pow(picture[i] - other.numbers()[i], 2))
+                                .mapToDouble(i -> Math.pow(picture[i] - other.features()[i], 2))
                                 .sum()))
                 .limit(3)
                 .map(other -> other.position().place())

@@ -78,7 +78,7 @@ class ConfidenceIntervalEstimatorTest {
             50,
             new NumberLabel.Levels(0, 100, 50, 20),
             new NumberLabel.Targets(0, 100, null, 50, 5));
-    Scorer judge = new RegressionTarget(label).judge(List.of(), Calibration.NONE);
+    Scorer judge = new RegressionTarget(label).scorer(List.of(), Calibration.NONE);
 
     Estimate estimate =
         new ConfidenceIntervalEstimator(position -> (int) position.index(), judge).ofTestItems(answers);
@@ -93,7 +93,7 @@ class ConfidenceIntervalEstimatorTest {
   }
 
   private static ConfidenceIntervalEstimator inGroupsOf(int size) {
-    Scorer judge = new ClassificationTarget(2).judge(List.of("a", "b"), Calibration.NONE);
+    Scorer judge = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
     return new ConfidenceIntervalEstimator(position -> (int) position.index() / size, judge);
   }
 
@@ -108,22 +108,22 @@ class ConfidenceIntervalEstimatorTest {
 
   @Test
   void copiesOfFifteenLuckyAnswersInTwentyAreNoEvidence() {
-    Scorer two = new ClassificationTarget(2).judge(List.of("a", "b"), Calibration.NONE);
+    Scorer two = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
     List<ScoredPrediction> copies =
         IntStream.range(0, 80)
             .mapToObj(
                 i ->
-                    two.judge(
+                    two.score(
                         new ItemPosition(Split.TEST, i),
                         new double[] {i % 2},
                         (i % 2 == 0) == (i % 20 < 15) ? new float[] {1, 0} : new float[] {0, 1}))
             .toList();
 
     assertThat(
-            two.followsTheLabels(new ConfidenceIntervalEstimator(place -> (int) place.index(), two).thinned(copies)))
+            two.beatsChance(new ConfidenceIntervalEstimator(place -> (int) place.index(), two).thinned(copies)))
         .isTrue();
     assertThat(
-            two.followsTheLabels(
+            two.beatsChance(
                 new ConfidenceIntervalEstimator(place -> (int) place.index() % 20, two).thinned(copies)))
         .isFalse();
   }

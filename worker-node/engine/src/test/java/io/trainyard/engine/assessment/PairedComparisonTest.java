@@ -178,7 +178,7 @@ class PairedComparisonTest {
             .filter(answer -> stays.test(answer.position()))
             .toList();
     return compare(
-        before.translated(at -> stays.test(at) ? at : -1, index -> index),
+        before.remapped(at -> stays.test(at) ? at : -1, index -> index),
         new StoredPredictions(metric, after));
   }
 

@@ -24,14 +24,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ThresholdedAssessmentTest {
   private static final Scorer JUDGE =
-      new ClassificationTarget(2).judge(List.of("healthy", "ill"), Calibration.NONE);
+      new ClassificationTarget(2).scorer(List.of("healthy", "ill"), Calibration.NONE);
 
   /** Item i has a risk of (i + 0.5) / 1000. Of the 300, each fifth from 200 on is ill. */
   private final List<ScoredPrediction> judged =
       IntStream.range(0, 300)
           .mapToObj(
               i ->
-                  JUDGE.judge(
+                  JUDGE.score(
                       new ItemPosition(Split.TEST, i),
                       new double[] {i >= 200 && i % 5 == 0 ? 1 : 0},
                       new float[] {1 - (i + 0.5f) / 1000, (i + 0.5f) / 1000}))
@@ -43,12 +43,12 @@ class ThresholdedAssessmentTest {
       new Assessment(
           estimate,
           JUDGE.rareLabelMissed(judged, estimate).stream().toList(),
-          JUDGE.classFigures(judged),
-          JUDGE.curve(judged),
+          JUDGE.classMetrics(judged),
+          JUDGE.thresholdCurve(judged),
           List.of(),
           List.of(),
           ItemPage.of(
-              JUDGE.worst(judged).map(answer -> JUDGE.describe(answer, List.of())).toList()),
+              JUDGE.worstMistakes(judged).map(answer -> JUDGE.describe(answer, List.of())).toList()),
           ItemPage.EMPTY,
           List.of());
 
@@ -63,7 +63,7 @@ class ThresholdedAssessmentTest {
                             0,
                             0,
                             item.labelValues(),
-                            item.answerValues(),
+                            item.predictedValues(),
                             probabilities ? (ScoredPrediction.ClassPrediction) item : null))
                 .toList());
     return new ThresholdedAssessment(stored, Optional.of(StoredPredictions.read(answers.bytes())), threshold)

@@ -115,14 +115,14 @@ class BacktesterTest {
   void rangesWidenAndHoldNineTimesInTenForOtherSeries() {
     List<Series> all = shops(40, DAYS);
     ConformalIntervals margins = new ConformalIntervals(model(all));
-    List<Double> measured = margins.measured(backtests(all.subList(0, 20)));
+    List<Double> measured = margins.fitMargins(backtests(all.subList(0, 20)));
 
     double held =
         backtests(all.subList(20, 40)).stream()
             .flatMapToInt(
                 test -> {
-                  var steps = margins.around(test.mean(), test.past(), measured);
-                  return test.judged()
+                  var steps = margins.predictionIntervals(test.mean(), test.past(), measured);
+                  return test.observedSteps()
                       .map(
                           i ->
                               Math.abs(test.actual()[i] - test.mean()[i])

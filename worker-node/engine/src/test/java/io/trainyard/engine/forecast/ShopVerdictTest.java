@@ -139,7 +139,7 @@ class ShopVerdictTest {
     ConformalIntervals ranges =
         new ConformalIntervals(model(List.of(shop), ReadingOptions.Combine.SUM));
 
-    double[] widths = ranges.widths(shop, ranges.measured(verdict(shop).backtests()));
+    double[] widths = ranges.halfWidths(shop, ranges.fitMargins(verdict(shop).backtests()));
 
     assertThat(widths[HORIZON - 1]).isBetween(least, 300.0);
   }
@@ -227,8 +227,8 @@ class ShopVerdictTest {
         IntStream.range(0, 36).mapToObj(i -> noisy("s" + i, 200, 100 + i, 10)).toList();
     ForecastPreparation model = model(all, ReadingOptions.Combine.SUM);
     List<Backtest> measuring = backtests(model, all.subList(0, 18), LEVEL);
-    List<Double> margins = new ConformalIntervals(model).measured(measuring);
-    double share = new HorizonTotals(model).measured(measuring, margins);
+    List<Double> margins = new ConformalIntervals(model).fitMargins(measuring);
+    double share = new HorizonTotals(model).fitWidthFraction(measuring, margins);
     HorizonTotals totals = new HorizonTotals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
 
     List<Boolean> held = new ArrayList<>();
@@ -237,7 +237,7 @@ class ShopVerdictTest {
           totals
               .of(
                   test.past(),
-                  new ConformalIntervals(model).around(test.mean(), test.past(), margins))
+                  new ConformalIntervals(model).predictionIntervals(test.mean(), test.past(), margins))
               .number();
       double actual = Arrays.stream(test.actual()).sum();
       held.add(total.low() <= actual && actual <= total.high());
@@ -256,7 +256,7 @@ class ShopVerdictTest {
         new ConformalIntervals(model(List.of(past), ReadingOptions.Combine.SUM));
 
     List<PredictedNumber> steps =
-        margins.around(LEVEL.forecast(List.of(past)).get(0), past, margins.assumed());
+        margins.predictionIntervals(LEVEL.forecast(List.of(past)).get(0), past, margins.defaultMargins());
 
     assertThat(IntStream.range(0, HORIZON).filter(i -> steps.get(i).high() == 0))
         .containsExactly(3, 10);
@@ -287,13 +287,13 @@ class ShopVerdictTest {
 
   private static Optional<Shock> shock(Series series) {
     BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
-    return Shock.among(new ConformalIntervals(verdict.model()).byOrigin(verdict.backtests()));
+    return Shock.among(new ConformalIntervals(verdict.model()).meanResidualByOrigin(verdict.backtests()));
   }
 
   private static double firstWidth(Series series, Shock shock) {
     BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
     ConformalIntervals margins = new ConformalIntervals(verdict.model());
-    return margins.widths(series, margins.measured(shock.removedFrom(verdict.backtests())))[0];
+    return margins.halfWidths(series, margins.fitMargins(shock.removedFrom(verdict.backtests())))[0];
   }
 
   @ParameterizedTest

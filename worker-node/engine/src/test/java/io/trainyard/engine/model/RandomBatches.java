@@ -35,7 +35,7 @@ final class RandomBatches {
       batch.add(item);
     }
     for (int i = 0; i < items; i++) {
-      batch.labels()[i] = random.nextInt(network.layout().target().outputs());
+      batch.labels()[i] = random.nextInt(network.layout().target().outputSize());
     }
     return batch;
   }

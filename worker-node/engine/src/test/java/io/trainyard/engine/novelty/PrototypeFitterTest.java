@@ -33,7 +33,7 @@ class PrototypeFitterTest {
   }
 
   private long marked(Prototypes prototypes, IntUnaryOperator group) {
-    return points(1000, group).stream().filter(point -> prototypes.isFar(point.numbers())).count();
+    return points(1000, group).stream().filter(point -> prototypes.isFar(point.features())).count();
   }
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ class PrototypeFitterTest {
   void oneOddItemAmongAFewDoesNotHideOtherThings() {
     List<Point> heldOut = new ArrayList<>(points(5, i -> i % 3));
     heldOut.add(point(20));
-    heldOut.get(5).numbers()[21] += 8;
+    heldOut.get(5).features()[21] += 8;
 
     Prototypes prototypes = fitter.fit(points(24, i -> i % 3), heldOut).orElseThrow();
 
@@ -72,7 +72,7 @@ class PrototypeFitterTest {
 
     float[] means = fitter.fit(training, List.of()).orElseThrow().means();
 
-    assertThat(training).allMatch(point -> Prototypes.nearest(means, point.numbers()) > 5);
+    assertThat(training).allMatch(point -> Prototypes.nearest(means, point.features()) > 5);
   }
 
   @Test

@@ -66,7 +66,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
         Collections.nCopies(
             8, new HeldOutPrediction(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
-    TestModels.write(ModelCalibrator.addTo(both, job, heldOut, () -> {}), file);
+    TestModels.write(ModelCalibrator.calibrate(both, job, heldOut, () -> {}), file);
     return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
@@ -86,7 +86,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
 
   boolean isUnfamiliar(float[] item) {
     return Objects.requireNonNull(model.familiarity())
-        .judge(item, model.provenance().kind().columns())
+        .check(item, model.provenance().kind().columns())
         .unfamiliar();
   }
 

@@ -136,7 +136,7 @@ class ExpectedValuesTest {
                     .train(job, new TrainingListener() {}, () -> false, SteeringSource.none()),
             job);
     TrainedModel model =
-        ModelCalibrator.addTo(
+        ModelCalibrator.calibrate(
             new TrainedModel(finished.networks(), submitted).withTrees(finished.trees()),
             job,
             finished.heldOut(),

@@ -94,7 +94,7 @@ class NumberModelTest {
               }
             });
     model =
-        ModelCalibrator.addTo(
+        ModelCalibrator.calibrate(
             new TrainedModel(List.of(finished.network()), submitted),
             job,
             finished.heldOut(),

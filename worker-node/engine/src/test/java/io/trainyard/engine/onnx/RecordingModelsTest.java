@@ -111,7 +111,7 @@ class RecordingModelsTest {
     TrainingJob job =
         TrainingJob.of(
             layout, settings, CalibratedModel.split(layout.itemShape(), items), others, others);
-    return ModelCalibrator.addTo(
+    return ModelCalibrator.calibrate(
         new TrainedModel(List.of(network), provenance), job, List.of(), () -> {});
   }
 

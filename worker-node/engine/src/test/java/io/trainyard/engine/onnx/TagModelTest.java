@@ -80,7 +80,7 @@ class TagModelTest {
           new Trainer(System::nanoTime)
               .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
   private final TrainedModel model =
-      ModelCalibrator.addTo(
+      ModelCalibrator.calibrate(
           new TrainedModel(finished.networks(), submitted), job, finished.heldOut(), () -> {});
 
   TagModelTest() throws IOException {}

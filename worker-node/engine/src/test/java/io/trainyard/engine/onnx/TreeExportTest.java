@@ -75,7 +75,7 @@ class TreeExportTest {
             .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     TrainingOutcome.Finished all = LocalTrees.addTo((TrainingOutcome.Finished) networks, job);
     TrainedModel trained = new TrainedModel(all.networks(), provenance).withTrees(all.trees());
-    model = ModelCalibrator.addTo(trained, job, all.heldOut(), () -> {});
+    model = ModelCalibrator.calibrate(trained, job, all.heldOut(), () -> {});
     TestModels.write(model, file());
   }
 

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 
 class MultiLabelTargetTest {
   private static final MultiLabelTarget TWO = new MultiLabelTarget(2);
-  private static final Scorer JUDGE = TWO.judge(List.of("red", "big"), Calibration.NONE);
+  private static final Scorer JUDGE = TWO.scorer(List.of("red", "big"), Calibration.NONE);
 
   private static ScoredPrediction answer(int red, int big, float... outputs) {
-    return JUDGE.judge(new ItemPosition(Split.TEST, 0), new double[] {red, big}, outputs);
+    return JUDGE.score(new ItemPosition(Split.TEST, 0), new double[] {red, big}, outputs);
   }
 
   private static HeldOutPrediction held(Split split, int red, int big, float... outputs) {
@@ -50,7 +50,7 @@ class MultiLabelTargetTest {
     assertThat(estimate.sentence())
         .startsWith("Expect about 50 % of the true tags to be found, and 67 % of the given tags")
         .endsWith("Always giving the most frequent tags has an F1 of 75 %.");
-    assertThat(JUDGE.worst(answers).map(answer -> JUDGE.describe(answer, List.of()).predicted()))
+    assertThat(JUDGE.worstMistakes(answers).map(answer -> JUDGE.describe(answer, List.of()).predicted()))
         .containsExactly("red", "red|big", "");
   }
 
@@ -106,21 +106,21 @@ class MultiLabelTargetTest {
             .mapToObj(
                 item -> {
                   double odds = 1.5 * random.nextGaussian();
-                  int red = random.nextDouble() < PlattScaling.probability(odds) ? 1 : 0;
+                  int red = random.nextDouble() < PlattScaling.sigmoid(odds) ? 1 : 0;
                   return held(
                       Split.TRAINING,
                       red,
                       item == 0 ? 1 : 0,
-                      (float) PlattScaling.probability(2 * odds),
+                      (float) PlattScaling.sigmoid(2 * odds),
                       0);
                 })
             .toList();
 
     Calibration fitted = TWO.calibrate(answers);
 
-    assertThat(fitted.scaleOf(0).slope()).isCloseTo(0.5f, within(0.05f));
-    assertThat(fitted.scaleOf(0).threshold()).isBetween(0.25f, 0.48f);
-    assertThat(fitted.scaleOf(1).threshold()).isCloseTo(0.38f, within(0.03f));
+    assertThat(fitted.plattScaling(0).slope()).isCloseTo(0.5f, within(0.05f));
+    assertThat(fitted.plattScaling(0).threshold()).isBetween(0.25f, 0.48f);
+    assertThat(fitted.plattScaling(1).threshold()).isCloseTo(0.38f, within(0.03f));
     assertThat(fitted.apply(new float[] {0, 0})[1]).isLessThan(0.002f);
   }
 
@@ -132,7 +132,7 @@ class MultiLabelTargetTest {
         new Calibration(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
 
     assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
-    assertThat(TWO.calibrated(TWO.evaluate(all), all, low).score().value()).isEqualTo(2 / 3.0);
+    assertThat(TWO.calibratedTestResult(TWO.evaluate(all), all, low).score().value()).isEqualTo(2 / 3.0);
   }
 
   @Test

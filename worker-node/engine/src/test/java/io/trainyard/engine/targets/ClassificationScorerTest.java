@@ -19,8 +19,8 @@ class ClassificationScorerTest {
   void anUncertainOutcomeHasNoDoubtfulLabels(double separation, double bias) {
     List<ScoredPrediction> answers = answers(separation, bias, 0);
 
-    assertThat(JUDGE.worst(answers)).hasSizeGreaterThan(ITEMS / 10);
-    assertThat(JUDGE.doubtful(answers, answers)).isEmpty();
+    assertThat(JUDGE.worstMistakes(answers)).hasSizeGreaterThan(ITEMS / 10);
+    assertThat(JUDGE.doubtfulLabels(answers, answers)).isEmpty();
   }
 
   @ParameterizedTest
@@ -28,7 +28,7 @@ class ClassificationScorerTest {
   void flippedLabelsOfSeparatedClassesAreFound(double separation, double bias, int flipped) {
     List<ScoredPrediction> answers = answers(separation, bias, flipped);
 
-    List<ScoredPrediction> doubtful = JUDGE.doubtful(answers, answers).toList();
+    List<ScoredPrediction> doubtful = JUDGE.doubtfulLabels(answers, answers).toList();
 
     assertThat(
             doubtful.stream()
@@ -53,7 +53,7 @@ class ClassificationScorerTest {
               double chance = 1 / (1 + Math.exp(-bias - separation * random.nextGaussian()));
               boolean yes = (random.nextDouble() < chance) != isFlipped(i, flipped);
               float answer = (float) (noise + (1 - 2 * noise) * chance);
-              return JUDGE.judge(
+              return JUDGE.score(
                   new ItemPosition(Split.TEST, i),
                   new double[] {yes ? 1 : 0},
                   new float[] {1 - answer, answer});

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RareClassAnalysisTest {
   private static final List<String> NAMES = List.of("a", "b");
-  private static final Scorer JUDGE = new ClassificationTarget(2).judge(NAMES, Calibration.NONE);
+  private static final Scorer JUDGE = new ClassificationTarget(2).scorer(NAMES, Calibration.NONE);
 
   /** Calibrated answers, whose logits have this mean and spread for the class with this number. */
   private static List<ScoredPrediction> answers(int rare, double mean, double spread) {
@@ -26,7 +26,7 @@ class RareClassAnalysisTest {
       float[] answer =
           rare == 1 ? new float[] {1 - chance, chance} : new float[] {chance, 1 - chance};
       double label = random.nextDouble() < chance ? rare : 1 - rare;
-      all.add(JUDGE.judge(new ItemPosition(Split.TEST, item), new double[] {label}, answer));
+      all.add(JUDGE.score(new ItemPosition(Split.TEST, item), new double[] {label}, answer));
     }
     return all;
   }
@@ -53,7 +53,7 @@ class RareClassAnalysisTest {
             "Without a threshold, it misses most cases of .* With a threshold of 0\\.\\d{2,3}, it finds about 7 of 10 cases of \""
                 + name
                 + "\"; 1 in \\d alarms is true.*");
-    assertThat(Objects.requireNonNull(JUDGE.curve(answers)).nearest(threshold).recall())
+    assertThat(Objects.requireNonNull(JUDGE.thresholdCurve(answers)).nearest(threshold).recall())
         .isEqualTo(found.recall());
     assertThat(JUDGE.rareLabelMissed(answers, estimate).orElseThrow().remedy().command("r"))
         .contains("trainyard model threshold r " + threshold);
@@ -75,7 +75,7 @@ class RareClassAnalysisTest {
                         1 - answer.ofActual()))
             .toList();
 
-    assertThat(new RocAnalysis(swapped).proposed()).isEqualTo(new RocAnalysis(answers).proposed());
+    assertThat(new RocAnalysis(swapped).proposedThreshold()).isEqualTo(new RocAnalysis(answers).proposedThreshold());
   }
 
   @Test

@@ -23,7 +23,7 @@ class RegressionScorerTest {
     List<ScoredPrediction> answers =
         IntStream.range(0, 100).mapToObj(i -> offBy(i, i == 0 ? 9 : i < 30 ? 0.5 : 0.001)).toList();
 
-    assertThat(JUDGE.doubtful(answers, answers)).containsExactly(answers.get(0));
+    assertThat(JUDGE.doubtfulLabels(answers, answers)).containsExactly(answers.get(0));
   }
 
   @Test
@@ -33,13 +33,13 @@ class RegressionScorerTest {
         IntStream.range(0, 500)
             .mapToObj(
                 i ->
-                    JUDGE.judge(
+                    JUDGE.score(
                         new ItemPosition(Split.TEST, i),
                         new double[] {i == 0 ? 5000 : 50 * Math.exp(-i / 20.0)},
                         median))
             .toList();
 
-    assertThat(JUDGE.doubtful(answers, answers)).containsExactly(answers.get(0));
+    assertThat(JUDGE.doubtfulLabels(answers, answers)).containsExactly(answers.get(0));
   }
 
   private static ScoredPrediction offBy(int index, double residual) {

@@ -52,7 +52,7 @@ class TemperatureFitterTest {
     EnsemblePredictions answers =
         new EnsemblePredictions(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
 
-    double fitted = TemperatureFitter.forMean(1, answers);
+    double fitted = TemperatureFitter.fitEnsemble(1, answers);
 
     assertThat(answers.means().get(0)[0]).isCloseTo(0.7f, within(1e-6f));
     assertThat(TemperatureScaling.apply(answers.means().get(0), fitted)[0])
@@ -65,6 +65,6 @@ class TemperatureFitterTest {
         TemperatureFitter.fit(
             List.of(new HeldOutPrediction(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
-    assertThat(fitted).isBetween(0.99 * TemperatureScaling.HIGHEST, TemperatureScaling.HIGHEST);
+    assertThat(fitted).isBetween(0.99 * TemperatureScaling.MAX_TEMPERATURE, TemperatureScaling.MAX_TEMPERATURE);
   }
 }

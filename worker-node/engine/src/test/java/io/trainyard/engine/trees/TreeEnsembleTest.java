@@ -26,10 +26,10 @@ class TreeEnsembleTest {
     TreeEnsemble trees = read(TWO_TREES);
     float[] items = {0, 1, 0, 0.5f, 0, 1};
 
-    assertThat(trees.answer(items, 0)).containsExactly(11);
-    assertThat(trees.answer(items, 3)).containsExactly(22);
-    assertThat(trees.first(1, 0.25f).answer(items, 3)).containsExactly(20);
-    assertThat(TreeEnsemble.read(trees.first(1, 0.25f).bytes(), 3, 1).weight()).isEqualTo(0.25f);
+    assertThat(trees.predict(items, 0)).containsExactly(11);
+    assertThat(trees.predict(items, 3)).containsExactly(22);
+    assertThat(trees.firstTrees(1, 0.25f).predict(items, 3)).containsExactly(20);
+    assertThat(TreeEnsemble.read(trees.firstTrees(1, 0.25f).bytes(), 3, 1).weight()).isEqualTo(0.25f);
   }
 
   @Test
@@ -44,7 +44,7 @@ class TreeEnsembleTest {
       }
       Throwable refusal = catchThrowable(() -> read(numbers));
       if (refusal == null) {
-        assertThat(read(numbers).answer(new float[] {1, 0, 1}, 0)[0]).isFinite();
+        assertThat(read(numbers).predict(new float[] {1, 0, 1}, 0)[0]).isFinite();
       } else {
         assertThat(refusal).isExactlyInstanceOf(IllegalArgumentException.class);
         refused++;

@@ -37,7 +37,7 @@ class TreeEnsembleTrainerTest {
     TreeEnsemble trees = grow(kind, classes, table(600, classes, rule), false);
 
     for (float[] row : new float[][] {{-.5f, -.5f, 0, 0}, {-.5f, .5f, 0, 0}, {.5f, .5f, 0, 0}}) {
-      float[] answer = trees.answer(row, 0);
+      float[] answer = trees.predict(row, 0);
       assertThat(answer[rule.applyAsInt(row)]).isGreaterThan(0.85f);
       assertThat(answer[0] + answer[1] + (classes == 3 ? answer[2] : 0))
           .isCloseTo(1, within(0.01f));
@@ -57,8 +57,8 @@ class TreeEnsembleTrainerTest {
     for (int i = 0; i < 100; i++) {
       float[] row = row();
       row[0] = 0.9f;
-      ofPlain += plain.answer(row, 0)[1] / 100;
-      ofBalanced += balanced.answer(row, 0)[1] / 100;
+      ofPlain += plain.predict(row, 0)[1] / 100;
+      ofBalanced += balanced.predict(row, 0)[1] / 100;
     }
 
     assertThat(ofPlain).isBetween(0.35f, 0.65f);
@@ -79,7 +79,7 @@ class TreeEnsembleTrainerTest {
   void oneRowGivesValidTrees(TreeKind kind) throws IOException {
     TreeEnsemble trees = grow(kind, 2, table(1, 2, row -> 0), false);
 
-    assertThat(TreeEnsemble.read(trees.bytes(), INPUTS, 2).answer(row(), 0)[0]).isGreaterThan(0.5f);
+    assertThat(TreeEnsemble.read(trees.bytes(), INPUTS, 2).predict(row(), 0)[0]).isGreaterThan(0.5f);
   }
 
   @Test
@@ -88,7 +88,7 @@ class TreeEnsembleTrainerTest {
     TreeEnsembleTrainer grower = new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(2), 1, false);
     SplitData table = table(50, 2, row -> random.nextInt(2));
 
-    assertThat(grower.grow(TreeKind.BOOSTED, table, 1, () -> asked.incrementAndGet() >= 20))
+    assertThat(grower.train(TreeKind.BOOSTED, table, 1, () -> asked.incrementAndGet() >= 20))
         .isEmpty();
     assertThat(asked).hasValue(20);
   }
@@ -96,7 +96,7 @@ class TreeEnsembleTrainerTest {
   private static TreeEnsemble grow(TreeKind kind, int classes, SplitData table, boolean balanced)
       throws IOException {
     TreeEnsembleTrainer grower = new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(classes), 1, balanced);
-    return grower.grow(kind, table, 1, () -> false).orElseThrow();
+    return grower.train(kind, table, 1, () -> false).orElseThrow();
   }
 
   private SplitData table(int rows, int classes, ToIntFunction<float[]> rule) {

@@ -182,7 +182,7 @@ class TunedTrainingIT {
   private void assertAnswers(PredictingModel model, HeldOutPrediction expected) throws IOException {
     try (Embedder embedder = RUN.embedding().orElseThrow().open(weights.with(model.adapters()))) {
       assertThat(model.predict(List.of(embedder.embed(List.of(item((int) expected.index())))))[0])
-          .containsExactly(expected.answer(), within(1e-5f));
+          .containsExactly(expected.outputs(), within(1e-5f));
     }
   }
 

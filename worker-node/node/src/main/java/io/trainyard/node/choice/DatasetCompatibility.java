@@ -43,7 +43,7 @@ public final class DatasetCompatibility {
     }
     new FoldChoice(data).check(spec);
     checkLabel(spec, LabelType.of(dataset));
-    if (data.kind().wholeTables().isPresent() && isChosen(spec, HyperparameterCatalog.ANSWER)) {
+    if (data.kind().wholeTablePredictor().isPresent() && isChosen(spec, HyperparameterCatalog.ANSWER)) {
       throw unsuitable(ReasonCode.SETTING_NEEDS_NUMBER, HyperparameterCatalog.ANSWER.key());
     }
     new TreeChoice(data).check(spec);

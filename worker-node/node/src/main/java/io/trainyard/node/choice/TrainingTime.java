@@ -97,7 +97,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double pretrainedSeconds(Hyperparameters settings) {
     return Encoder.of(settings)
-        .flatMap(encoder -> data.kind().wholeTables())
+        .flatMap(encoder -> data.kind().wholeTablePredictor())
         .map(WholeTablePredictor::pretrainedSeconds)
         .orElse(0.0);
   }
@@ -126,7 +126,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
     double updates = (double) layout.parameterCount() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
   }

@@ -54,8 +54,8 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     /** The training items of the assessment, unless there are trees, which are the better work. */
     public static Wanted of(TrainingJob job) {
       return new Wanted(
-          epochs -> job.hyperparameters().trees() ? 0 : Assessor.learnedItems(job, epochs),
-          job.layout().target().outputs(),
+          epochs -> job.hyperparameters().trees() ? 0 : Assessor.trainingSampleSize(job, epochs),
+          job.layout().target().outputSize(),
           1024);
     }
   }

@@ -31,12 +31,12 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
   }
 
   private Stream<RegressionLoss.IntervalBound> ends() {
-    return Stream.of(0.0, -margin, margin).map(loss::rangeEnd);
+    return Stream.of(0.0, -margin, margin).map(loss::intervalBound);
   }
 
   private String limited(OnnxGraph graph, String target) {
     return with(
-        graph, "Max", with(graph, "Min", target, loss.targets().most()), loss.targets().least());
+        graph, "Max", with(graph, "Min", target, loss.scaling().most()), loss.scaling().least());
   }
 
   private String value(OnnxGraph graph, String target) {
@@ -44,9 +44,9 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
         with(
             graph,
             "Add",
-            with(graph, "Mul", target, loss.targets().deviation()),
-            loss.targets().mean());
-    Double offset = loss.targets().logOffset();
+            with(graph, "Mul", target, loss.scaling().deviation()),
+            loss.scaling().mean());
+    Double offset = loss.scaling().logOffset();
     return offset == null ? x : with(graph, "Sub", graph.apply("Exp", x), offset);
   }
 
@@ -61,10 +61,10 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
         .with("contained", "of the answer")
         .withList("variables", PredictedNumber.COLUMNS.stream())
         .with("labelName", Words.safe(name))
-        .with("least", loss.targets().least())
-        .with("most", loss.targets().most())
-        .with("mean", loss.targets().mean())
-        .with("deviation", loss.targets().deviation())
+        .with("least", loss.scaling().least())
+        .with("most", loss.scaling().most())
+        .with("mean", loss.scaling().mean())
+        .with("deviation", loss.scaling().deviation())
         .with("shift", shift)
         .with(
             "ends",
@@ -73,10 +73,10 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
                 .collect(Collectors.joining(", ")))
         .with(
             "meaning",
-            loss instanceof TweedieDeviance || loss.targets().logOffset() == null
+            loss instanceof TweedieDeviance || loss.scaling().logOffset() == null
                 ? "an expected value"
                 : "a typical value")
-        .withOptional("logOffset", loss.targets().logOffset());
+        .withOptional("logOffset", loss.scaling().logOffset());
   }
 
   @Override

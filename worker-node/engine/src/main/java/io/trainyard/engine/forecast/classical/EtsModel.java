@@ -20,7 +20,7 @@ final class EtsModel {
    * @param alpha the share of an error that moves the level
    */
   @SuppressWarnings("ArrayRecordComponent") // Fits are never compared.
-  record Fit(double[] next, double criterion, double alpha) {}
+  record Fit(double[] forecast, double aicc, double alpha) {}
 
   private final double[] values;
   private final double[] firstEffects;
@@ -35,7 +35,7 @@ final class EtsModel {
   EtsModel(double[] values, Seasonality season, boolean trended, boolean relativeErrors) {
     this.values = values;
     this.firstEffects = season.effects();
-    this.factors = season.factors();
+    this.factors = season.multiplicative();
     this.trended = trended;
     this.relativeErrors = relativeErrors;
     int count = Math.min(values.length, Math.max(START, season.length()));

@@ -23,18 +23,18 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
 
   private double[] forecastOne(double[] values, int season) {
     List<Fit> fits = fits(values, season);
-    double best = fits.stream().mapToDouble(Fit::criterion).min().orElseThrow();
+    double best = fits.stream().mapToDouble(Fit::aicc).min().orElseThrow();
     if (Double.isInfinite(best)) {
       // There are too few values to compare forms; the first is the simplest.
-      return fits.get(0).next();
+      return fits.get(0).forecast();
     }
     double[] sums = new double[horizon];
     double weights = 0;
     for (Fit fit : fits) {
-      double weight = StrictMath.exp((best - fit.criterion()) / 2 / CAUTION);
+      double weight = StrictMath.exp((best - fit.aicc()) / 2 / CAUTION);
       if (weight > 0) {
         weights += weight;
-        Arrays.setAll(sums, i -> sums[i] + weight * fit.next()[i]);
+        Arrays.setAll(sums, i -> sums[i] + weight * fit.forecast()[i]);
       }
     }
     double total = weights;
@@ -47,7 +47,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
     if (length > 1) {
       seasons.add(Seasonality.of(values, length, false));
       Seasonality factors = Seasonality.of(values, length, true);
-      if (factors.factors()) {
+      if (factors.multiplicative()) {
         seasons.add(factors);
       }
     }
@@ -55,7 +55,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
     for (Seasonality season : seasons) {
       for (boolean trended : List.of(false, true)) {
         // Factors with absolute errors are numerically unstable.
-        if (!season.factors()) {
+        if (!season.multiplicative()) {
           fits.add(new EtsModel(values, season, trended, false).fit(horizon));
         }
         if (positive) {

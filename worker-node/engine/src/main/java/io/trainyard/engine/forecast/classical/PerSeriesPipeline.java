@@ -57,14 +57,14 @@ final class PerSeriesPipeline {
   private static double[] withSeasons(double[] values, List<Integer> seasons, Method method) {
     int first = seasons.isEmpty() ? 1 : seasons.get(0);
     if (first > LONGEST_SHORT_SEASON) {
-      return Seasonality.cautious(values, first, true)
+      return Seasonality.regularized(values, first, true)
           .around(values, rest -> withSeasons(rest, seasons.subList(1, seasons.size()), method));
     }
     if (seasons.size() < 2) {
       return method.forecast(values, first);
     }
     Seasonality shorter = Seasonality.of(values, first, true);
-    return Seasonality.cautious(shorter.removedFrom(values), seasons.get(1), shorter.factors())
+    return Seasonality.regularized(shorter.removedFrom(values), seasons.get(1), shorter.multiplicative())
         .around(values, rest -> method.forecast(rest, first));
   }
 }

@@ -8,15 +8,15 @@ final class Seasonality {
   /** Dividing by a smaller factor would blow up the noise. */
   private static final double MIN_FACTOR = 0.05;
 
-  /** Half the widths of the windows over neighbouring steps that {@link #cautious} tries. */
+  /** Half the widths of the windows over neighbouring steps that {@link #regularized} tries. */
   private static final int[] REACHES = {0, 1, 3, 7, 15, 30};
 
   private final double[] effects;
-  private final boolean factors;
+  private final boolean multiplicative;
 
-  private Seasonality(double[] effects, boolean factors) {
+  private Seasonality(double[] effects, boolean multiplicative) {
     double mean = Arrays.stream(effects).average().orElseThrow();
-    this.factors = factors;
+    this.multiplicative = multiplicative;
     this.effects = Arrays.stream(effects).map(effect -> effect - mean).toArray();
   }
 
@@ -40,7 +40,7 @@ final class Seasonality {
    * For a long season, of which there are few. It is smoothed and shrunk as far as that helps to
    * tell each season from the other ones, so noise alone gives almost no effects.
    */
-  static Seasonality cautious(double[] values, int length, boolean factors) {
+  static Seasonality regularized(double[] values, int length, boolean factors) {
     boolean relative = factors && Arrays.stream(values).allMatch(value -> value > 0);
     double[] deviations = deviations(values, length, relative);
     Sums sums = new Sums(deviations, length);
@@ -62,25 +62,25 @@ final class Seasonality {
       }
     }
     Seasonality season = new Seasonality(effects, relative);
-    return season.usable() ? season : cautious(values, length, false);
+    return season.usable() ? season : regularized(values, length, false);
   }
 
   int length() {
     return effects.length;
   }
 
-  boolean factors() {
-    return factors;
+  boolean multiplicative() {
+    return multiplicative;
   }
 
   /** A factor or a summand for each step, from the first value on. */
   double[] effects() {
-    return Arrays.stream(effects).map(effect -> factors ? 1 + effect : effect).toArray();
+    return Arrays.stream(effects).map(effect -> multiplicative ? 1 + effect : effect).toArray();
   }
 
   double[] removedFrom(double[] values) {
     double[] rest = new double[values.length];
-    Arrays.setAll(rest, i -> factors ? values[i] / (1 + at(i)) : values[i] - at(i));
+    Arrays.setAll(rest, i -> multiplicative ? values[i] / (1 + at(i)) : values[i] - at(i));
     return rest;
   }
 
@@ -88,7 +88,7 @@ final class Seasonality {
   double[] around(double[] values, UnaryOperator<double[]> method) {
     double[] next = method.apply(removedFrom(values));
     int n = values.length;
-    Arrays.setAll(next, i -> factors ? next[i] * (1 + at(n + i)) : next[i] + at(n + i));
+    Arrays.setAll(next, i -> multiplicative ? next[i] * (1 + at(n + i)) : next[i] + at(n + i));
     return next;
   }
 
@@ -97,7 +97,7 @@ final class Seasonality {
   }
 
   private boolean usable() {
-    return !factors || Arrays.stream(effects).allMatch(effect -> 1 + effect >= MIN_FACTOR);
+    return !multiplicative || Arrays.stream(effects).allMatch(effect -> 1 + effect >= MIN_FACTOR);
   }
 
   /** From the centred mean over one season; NaN at both ends, where there is none. */

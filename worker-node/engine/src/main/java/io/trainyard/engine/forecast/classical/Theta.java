@@ -35,7 +35,7 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
     }
     double[] next = new double[horizon];
     for (int i = 0; i < horizon; i++) {
-      next[i] = fit.next()[i] + drift * (i + lag);
+      next[i] = fit.forecast()[i] + drift * (i + lag);
     }
     return next;
   }

@@ -86,7 +86,7 @@ record BlendWeights(int stage, float boosted, float forest) {
     if (deviance != null) {
       return choice ->
           items.stream()
-              .mapToDouble(item -> deviance.loss(item.mixed(choice).answer()[0], item.target()[0]))
+              .mapToDouble(item -> deviance.loss(item.mixed(choice).outputs()[0], item.target()[0]))
               .sum();
     }
     double[][] products = products(items, itemWeights);

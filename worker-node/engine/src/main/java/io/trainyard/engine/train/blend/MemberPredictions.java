@@ -22,13 +22,13 @@ record MemberPredictions(
   /** The counts of boosted trees from which one is chosen; the last is that of all. */
   static int[] counts(TreeEnsemble boosted) {
     return IntStream.range(0, STAGES)
-        .map(stage -> (int) Math.ceil(boosted.count() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
+        .map(stage -> (int) Math.ceil(boosted.treeCount() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
         .toArray();
   }
 
   /** Those of the network, the boosted trees and the forest. */
   List<float[]> at(int stage) {
-    return List.of(ofNetwork.answer(), boosted[stage], forest);
+    return List.of(ofNetwork.outputs(), boosted[stage], forest);
   }
 
   HeldOutPrediction mixed(BlendWeights choice) {
@@ -40,6 +40,6 @@ record MemberPredictions(
         mean[i] += weights[member] * members.get(member)[i];
       }
     }
-    return ofNetwork.withMembers(mean, members);
+    return ofNetwork.withOutputs(mean, members);
   }
 }

@@ -103,8 +103,8 @@ public record TreeBlend(
         Split.TEST,
         (first, batch) -> {
           List<HeldOutPrediction> predictions = predictAllFolds(weights, first, batch);
-          FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputs());
-          predictions.forEach(answer -> flat.put(answer.answer()));
+          FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputSize());
+          predictions.forEach(answer -> flat.put(answer.outputs()));
           evaluator.add(batch, flat.array());
           predictions.stream()
               .filter(answer -> sampled.containsKey(answer.index()))
@@ -115,7 +115,7 @@ public record TreeBlend(
 
   private List<HeldOutPrediction> predictAllFolds(
       List<BlendWeights> weights, long first, Batch batch) throws IOException {
-    int outputs = target().outputs();
+    int outputs = target().outputSize();
     List<HeldOutPrediction> ofNetworks = new ArrayList<>();
     for (int fold = 0; fold < folds(); fold++) {
       float[] all = networks.networks().get(fold).predict(batch);
@@ -148,10 +148,10 @@ public record TreeBlend(
     return new BlendedTrees(
         Map.of(
             TreeKind.BOOSTED,
-            boosted.first(
+            boosted.firstTrees(
                 MemberPredictions.counts(boosted)[foldWeights.stage()], foldWeights.boosted()),
             TreeKind.FOREST,
-            forest.first(forest.count(), foldWeights.forest())));
+            forest.firstTrees(forest.treeCount(), foldWeights.forest())));
   }
 
   /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
@@ -183,14 +183,14 @@ public record TreeBlend(
     TreeEnsemble boosted = trees(fold, TreeKind.BOOSTED);
     TreeEnsemble forest = trees(fold, TreeKind.FOREST);
     int[] counts = Arrays.copyOf(MemberPredictions.counts(boosted), lastStage.applyAsInt(fold) + 1);
-    List<float[][]> ofBoosted = boosted.answers(batch.features(), starts, counts);
-    List<float[][]> ofForest = forest.answers(batch.features(), starts, new int[] {forest.count()});
+    List<float[][]> ofBoosted = boosted.stagedPredict(batch.features(), starts, counts);
+    List<float[][]> ofForest = forest.stagedPredict(batch.features(), starts, new int[] {forest.treeCount()});
     return IntStream.range(0, starts.length)
         .mapToObj(
             i ->
                 new MemberPredictions(
                     held.get(i),
-                    target().perfectAnswer(held.get(i).label()[0]),
+                    target().targetsFor(held.get(i).label()[0]),
                     ofBoosted.get(i),
                     ofForest.get(i)[0]))
         .toList();

@@ -60,7 +60,7 @@ public final class TreeTrainer {
 
   /** Jobs may fill a third of the heap, as those of folds do. */
   public int jobsAtOnce() {
-    long rows = (5L * grower.inputs() + 16L * grower.target().outputs()) * items.get(0).items();
+    long rows = (5L * grower.inputs() + 16L * grower.target().outputSize()) * items.get(0).items();
     long each = OTHER_BYTES + Math.min(MAX_BYTES_OF_ROWS, rows);
     long fitting = Math.max(1, Runtime.getRuntime().maxMemory() / 3 / each);
     return (int) Math.min(fitting, ComputeThreads.shared().allowed());
@@ -78,11 +78,11 @@ public final class TreeTrainer {
 
   private Optional<TreeEnsemble> train(Job job, BooleanSupplier stopped) throws IOException {
     long seed = SeedMixer.mix(training.hyperparameters().seed(), job.fold());
-    return grower.grow(job.kind(), items.get(job.fold()), seed, stopped);
+    return grower.train(job.kind(), items.get(job.fold()), seed, stopped);
   }
 
   /** Reads the result of another worker. */
   public TreeEnsemble read(byte[] bytes) {
-    return TreeEnsemble.read(bytes, grower.inputs(), grower.target().outputs());
+    return TreeEnsemble.read(bytes, grower.inputs(), grower.target().outputSize());
   }
 }

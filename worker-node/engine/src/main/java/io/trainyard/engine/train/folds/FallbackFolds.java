@@ -25,7 +25,7 @@ final class FallbackFolds {
   private int optimizerStateSize;
 
   FallbackFolds(TrainingJob job) {
-    this.baselineLoss = job.layout().target().guessingLoss();
+    this.baselineLoss = job.layout().target().baselineLoss();
   }
 
   void offer(List<FoldState> folds, TrainingProgress run) {

@@ -58,7 +58,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
 
   public static HeldOutSample sampleOf(TrainingJob job) {
     long items = job.training().items() + job.validation().items() + job.test().items();
-    return HeldOutSample.of(items, job.layout().target().outputs());
+    return HeldOutSample.of(items, job.layout().target().outputSize());
   }
 
   private static PooledItems pool(TrainingJob job) {

@@ -85,7 +85,7 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
           .ifPresent(complete -> late.epochDone(1));
       kept = late.kept();
     }
-    return fold.heldOut(kept, target.outputs(), item -> true);
+    return fold.heldOut(kept, target.outputSize(), item -> true);
   }
 
   private Network network(FoldState fold, RunningTraining training) {

@@ -30,7 +30,7 @@ record FoldPlan(long items, int batchSize, long length) {
     long items = folds.stream().mapToLong(fold -> fold.training().items()).max().orElseThrow();
     int batchSize = job.hyperparameters().batchSize();
     double multiplyAdds =
-        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
     double iterationCost =
         multiplyAdds * items / Math.ceil((double) items / batchSize)
             + COST_OF_OPTIMIZER * layout.parameterCount()

@@ -32,7 +32,7 @@ final class OutOfFoldPredictions {
     this.fold = fold;
     this.target = target;
     this.keepsBest = keepsBest;
-    this.latest = new float[fold.sample().size() * target.outputs()];
+    this.latest = new float[fold.sample().size() * target.outputSize()];
     this.kept = new float[latest.length];
     if (start != null && start.predictions().length() > 0) {
       bestEpochOfHalf = start.hasBest() ? start.progress().halves() : List.of();
@@ -42,7 +42,7 @@ final class OutOfFoldPredictions {
 
   /** Takes the answers for the next batch of a validation. */
   void add(long first, Batch batch, float[] batchOutputs) {
-    int outputSize = target.outputs();
+    int outputSize = target.outputSize();
     List<Fold.Item> sample = fold.sample();
     while (next < sample.size() && sample.get(next).position() < first + batch.items()) {
       int item = (int) (sample.get(next).position() - first);
@@ -63,7 +63,7 @@ final class OutOfFoldPredictions {
 
   private BestEpoch choose(int half, int epoch) {
     List<HeldOutPrediction> own =
-        fold.heldOut(latest, target.outputs(), item -> item.half() == half);
+        fold.heldOut(latest, target.outputSize(), item -> item.half() == half);
     Optional<BestEpoch> before =
         bestEpochOfHalf.isEmpty() ? Optional.empty() : Optional.of(bestEpochOfHalf.get(half));
     BestEpoch best = BestEpoch.better(before, epoch, target.evaluate(own), target);
@@ -74,7 +74,7 @@ final class OutOfFoldPredictions {
   }
 
   private void keep(int half) {
-    int outputSize = target.outputs();
+    int outputSize = target.outputSize();
     for (int i = 0; i < fold.sample().size(); i++) {
       if (fold.sample().get(i).half() == half) {
         System.arraycopy(latest, i * outputSize, kept, i * outputSize, outputSize);

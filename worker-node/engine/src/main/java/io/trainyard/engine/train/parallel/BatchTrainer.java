@@ -127,7 +127,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private boolean ensureClassWeights(BooleanSupplier stopped) throws IOException {
     if (!classWeightsSet && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
-          ClassWeights.balanced(training, network.layout().target().outputs(), stopped);
+          ClassWeights.balanced(training, network.layout().target().outputSize(), stopped);
       weights.ifPresent(network::setClassWeights);
       classWeightsSet = weights.isPresent();
       return classWeightsSet;
@@ -151,7 +151,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   public float[] predict(long first, int count) throws IOException {
     // An open stream would keep a second window of chunks in memory.
     close();
-    int outputSize = network.layout().target().outputs();
+    int outputSize = network.layout().target().outputSize();
     FloatBuffer outputs = FloatBuffer.allocate(count * outputSize);
     Batch plain = network.newBatch(batch.capacity());
     try (ItemStream items = training.inOrder()) {

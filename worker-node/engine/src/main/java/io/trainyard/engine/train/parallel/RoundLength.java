@@ -31,7 +31,7 @@ public final class RoundLength {
     if (layout.parameterCount() <= LARGE_NETWORK_PARAMETERS) {
       return layout.architecture().iterationsPerRound();
     }
-    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputs());
+    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
     double iteration = COST_OF_OPTIMIZER + uses / layout.parameterCount() * batchSize / shares;
     return (int) Math.max(SHORTEST, Math.min(LONGEST, Math.ceil(COST_OF_ROUND / iteration)));
   }

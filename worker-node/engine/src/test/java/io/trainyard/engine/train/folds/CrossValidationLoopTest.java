@@ -100,7 +100,7 @@ class CrossValidationLoopTest implements TrainingListener {
               ? finished.networks()
               : List.of(finished.networks().get(answer.fold()));
       assertThat(answer.label()).isEqualTo(item.labelOf(0));
-      assertThat(answer.answer())
+      assertThat(answer.outputs())
           .containsExactly(TrainedModel.meanOutputs(answering, item), within(1e-5f));
     }
     for (Fold fold : Fold.allOf(job)) {
@@ -248,7 +248,7 @@ class CrossValidationLoopTest implements TrainingListener {
     assertThat(continued.epochs()).isEqualTo(2).isLessThan(parent.epochs());
     assertThat(continued.heldOut())
         .hasSameSizeAs(parent.heldOut())
-        .allSatisfy(held -> assertThat(held.answer()[0]).isPositive());
+        .allSatisfy(held -> assertThat(held.outputs()[0]).isPositive());
   }
 
   @Test

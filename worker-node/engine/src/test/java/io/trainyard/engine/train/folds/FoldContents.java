@@ -26,7 +26,7 @@ final class FoldContents {
   static List<Object> fingerprint(TrainingOutcome.Finished finished) {
     return List.of(
         hashes(finished.networks()),
-        finished.heldOut().stream().map(answer -> Arrays.toString(answer.answer())).toList(),
+        finished.heldOut().stream().map(answer -> Arrays.toString(answer.outputs())).toList(),
         finished.best(),
         finished.validation(),
         finished.trainLoss());

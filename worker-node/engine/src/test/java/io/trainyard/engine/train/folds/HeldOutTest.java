@@ -57,6 +57,6 @@ class HeldOutTest {
 
   private static boolean isRight(HeldOutPrediction item) {
     return IntStream.range(0, 3)
-        .allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()[0]]);
+        .allMatch(i -> item.outputs()[i] <= item.outputs()[(int) item.label()[0]]);
   }
 }

@@ -100,9 +100,9 @@ public final class AssessmentService implements Assessments {
   private HeldOutPredictions predictions(Run run, ItemIndex index) throws IOException {
     Double threshold = run.annotations().threshold();
     ThresholdedAssessment now = at(run, Objects.requireNonNullElse(threshold, Threshold.EVEN));
-    return threshold == null || now.answers().isEmpty()
+    return threshold == null || now.predictions().isEmpty()
         ? new HeldOutPredictions(now.stored(), now.heldOut(), index)
-        : new HeldOutPredictions(now.assessment(), now.answers(), index);
+        : new HeldOutPredictions(now.assessment(), now.predictions(), index);
   }
 
   @Override

@@ -126,7 +126,7 @@ public record ImprovementFinder(
   /** From the last version of the chain to its first. */
   private static StoredPredictions translated(StoredPredictions answers, List<VersionChain> chain) {
     VersionChain old = chain.get(chain.size() - 1);
-    return answers.translated(position -> old.positionIn(chain.get(0), position), classes(chain));
+    return answers.remapped(position -> old.positionIn(chain.get(0), position), classes(chain));
   }
 
   private static IntUnaryOperator classes(List<VersionChain> chain) {

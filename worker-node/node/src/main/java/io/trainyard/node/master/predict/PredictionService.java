@@ -169,7 +169,7 @@ public final class PredictionService implements Predictor {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
     ItemPreparer preparer = preparerOf(open.provenance());
-    Optional<WholeTablePredictor> whole = open.provenance().kind().wholeTables();
+    Optional<WholeTablePredictor> whole = open.provenance().kind().wholeTablePredictor();
     if (whole.isPresent()) {
       InferenceModel inUse = networks.inUse(open);
       WholeTableAnswers answers = new WholeTableAnswers(open.provenance().label(), receiver, rows);

@@ -72,7 +72,7 @@ final class StoredNetworks {
     List<InputColumn> columns = model.provenance().kind().columns();
     return ParallelItems.map(
         answers.length,
-        i -> new Answer(answers[i], test == null ? null : test.judge(inputs.get(i), columns)));
+        i -> new Answer(answers[i], test == null ? null : test.check(inputs.get(i), columns)));
   }
 
   /** The numbers that the network receives for each item. */

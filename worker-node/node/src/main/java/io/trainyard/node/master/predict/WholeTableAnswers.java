@@ -47,14 +47,14 @@ final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
   List<String> answer(WholeTablePredictor kind, InferenceModel model, Items items, ItemPreparer preparer)
       throws IOException {
     if (items instanceof Items.Table table) {
-      kind.answer(model, table.file().asDatasetFile(), table.scratch(), this);
+      kind.predict(model, table.file().asDatasetFile(), table.scratch(), this);
       return notes;
     }
     Path scratch = Files.createTempDirectory("trainyard-rows");
     Path rows = scratch.resolve(ROWS);
     try {
       write(((Items.Listed) items).reader(), preparer, rows);
-      kind.answer(model, new DatasetFile(rows, ROWS), scratch, this);
+      kind.predict(model, new DatasetFile(rows, ROWS), scratch, this);
       return notes;
     } finally {
       PatientFiles.delete(rows);

@@ -166,7 +166,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     TrainedModel model =
         TrainedModel.ofParameters(
             ModelSaver.provenance(submitted, tuned), tuned.network().copyParameters());
-    return candidate(ModelCalibrator.addRanges(model, frozen, step), embedded, tuned, verdict);
+    return candidate(ModelCalibrator.addColumnRanges(model, frozen, step), embedded, tuned, verdict);
   }
 
   private ModelSaver.Candidate candidate(

@@ -59,7 +59,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     TemporaryFiles files = resources.data().temporaryFiles();
     List<Integer> units =
         new ArrayList<>(run.hyperparameters().get(HyperparameterCatalog.UNITS, run.model()));
-    units.add(run.layout().target().outputs());
+    units.add(run.layout().target().outputSize());
     ItemFile items = new ItemFile(files.create(0));
     try {
       for (Split split : splits) {

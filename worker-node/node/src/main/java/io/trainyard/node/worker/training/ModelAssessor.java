@@ -51,13 +51,13 @@ record ModelAssessor(
       TrainingOutcome.Finished finished,
       TrainingControl control)
       throws IOException {
-    Optional<WholeTablePredictor> own = model.provenance().kind().wholeTables();
+    Optional<WholeTablePredictor> own = model.provenance().kind().wholeTablePredictor();
     if (own.isPresent()) {
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
         InferenceModel inUse =
             new InferenceModel(
                 model.provenance().hyperparameters(), model::predict, pretrained::forecast);
-        WholeTablePredictor.Assessed judged = own.get().judge(inUse, () -> step(control));
+        WholeTablePredictor.Assessed judged = own.get().assess(inUse, () -> step(control));
         return new Assessed(
             model.with(model.provenance().withPreparation(judged.preparation())),
             Optional.of(judged.assessment()),
@@ -71,11 +71,11 @@ record ModelAssessor(
     EvaluationResult test =
         job.layout()
             .target()
-            .calibrated(finished.test(), finished.heldOut(), safe.provenance().calibration());
+            .calibratedTestResult(finished.test(), finished.heldOut(), safe.provenance().calibration());
     return new Assessed(
         safe,
         found.map(Assessor.Result::assessment),
-        found.map(Assessor.Result::answers),
+        found.map(Assessor.Result::predictions),
         test.score(),
         test.errors());
   }
@@ -87,7 +87,7 @@ record ModelAssessor(
       List<HeldOutPrediction> heldOut,
       TrainingControl control) {
     try {
-      return ModelCalibrator.addTo(model, job, heldOut, () -> step(control));
+      return ModelCalibrator.calibrate(model, job, heldOut, () -> step(control));
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {

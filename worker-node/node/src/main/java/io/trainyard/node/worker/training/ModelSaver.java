@@ -64,7 +64,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
     TrainingOutcome.Finished finished = candidate.finished();
     ModelAssessor.Assessed judged =
         assessor.assess(candidate.model(), candidate.job(), finished, control);
-    boolean backtested = provenance.kind().wholeTables().isPresent();
+    boolean backtested = provenance.kind().wholeTablePredictor().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
     Optional<Assessment> assessment = judged.assessment();
     TrainedModel assessed =
