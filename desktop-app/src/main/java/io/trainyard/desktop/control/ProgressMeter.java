@@ -6,7 +6,7 @@ import javafx.scene.layout.Region;
 /** A thin progress bar. */
 public final class ProgressMeter extends Region {
   private final Region bar = new Region();
-  private double share;
+  private double fraction;
 
   public ProgressMeter() {
     getStyleClass().add("meter");
@@ -16,13 +16,13 @@ public final class ProgressMeter extends Region {
     setAccessibleRole(AccessibleRole.PROGRESS_INDICATOR);
   }
 
-  public void show(double newShare) {
-    share = Math.max(0, Math.min(1, newShare));
+  public void show(double newFraction) {
+    fraction = Math.max(0, Math.min(1, newFraction));
     requestLayout();
   }
 
   @Override
   protected void layoutChildren() {
-    bar.resizeRelocate(0, 0, Math.rint(getWidth() * share), getHeight());
+    bar.resizeRelocate(0, 0, Math.rint(getWidth() * fraction), getHeight());
   }
 }

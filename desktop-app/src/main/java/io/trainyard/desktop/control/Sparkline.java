@@ -35,14 +35,14 @@ public final class Sparkline extends Region {
   }
 
   /** Averages neighbours, so that the shape of the whole curve remains. */
-  private static double[] thinned(double[] all, int most) {
-    if (all.length <= most) {
+  private static double[] thinned(double[] all, int max) {
+    if (all.length <= max) {
       return all;
     }
-    double[] thin = new double[most];
-    for (int i = 0; i < most; i++) {
-      int from = (int) ((long) i * all.length / most);
-      int to = (int) ((long) (i + 1) * all.length / most);
+    double[] thin = new double[max];
+    for (int i = 0; i < max; i++) {
+      int from = (int) ((long) i * all.length / max);
+      int to = (int) ((long) (i + 1) * all.length / max);
       thin[i] = Arrays.stream(all, from, to).sum() / (to - from);
     }
     return thin;
@@ -50,13 +50,13 @@ public final class Sparkline extends Region {
 
   @Override
   protected void layoutChildren() {
-    int most = Math.min(MAX_POINTS, (int) getWidth() / PIXELS_PER_POINT);
-    if (values.length < 2 || most < 2) {
+    int max = Math.min(MAX_POINTS, (int) getWidth() / PIXELS_PER_POINT);
+    if (values.length < 2 || max < 2) {
       line.getPoints().clear();
       area.getPoints().clear();
       return;
     }
-    List<Double> points = coordinates(thinned(values, most));
+    List<Double> points = coordinates(thinned(values, max));
     line.getPoints().setAll(points);
     points.addAll(List.of(getWidth(), getHeight(), 0.0, getHeight()));
     area.getPoints().setAll(points);

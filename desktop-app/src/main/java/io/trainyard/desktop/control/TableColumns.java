@@ -29,22 +29,22 @@ public final class TableColumns {
   /**
    * Gives the column the width that the others leave. The table scrolls if there is none.
    *
-   * @param least the width of the column without free space
+   * @param min the width of the column without free space
    */
-  public static <S> void fillWidth(TableView<S> table, TableColumn<S, ?> column, double least) {
-    InvalidationListener listener = changed -> fill(table, column, least);
+  public static <S> void fillWidth(TableView<S> table, TableColumn<S, ?> column, double min) {
+    InvalidationListener listener = changed -> fill(table, column, min);
     table.widthProperty().addListener(listener);
     ((Observable) table.getVisibleLeafColumns()).addListener(listener);
-    fill(table, column, least);
+    fill(table, column, min);
   }
 
-  private static <S> void fill(TableView<S> table, TableColumn<S, ?> column, double least) {
+  private static <S> void fill(TableView<S> table, TableColumn<S, ?> column, double min) {
     double others =
         table.getVisibleLeafColumns().stream()
             .filter(other -> other != column)
             .mapToDouble(TableColumn::getWidth)
             .sum();
-    column.setPrefWidth(Math.max(least, table.getWidth() - others - SCROLL_BAR));
+    column.setPrefWidth(Math.max(min, table.getWidth() - others - SCROLL_BAR));
   }
 
   /**

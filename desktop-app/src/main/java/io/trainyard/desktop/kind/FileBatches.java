@@ -36,9 +36,9 @@ public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Transl
       List<Path> batch = files.subList(from, Math.min(files.size(), from + BATCH));
       Map<Path, ItemPrediction> answers = new LinkedHashMap<>();
       answer(batch, answers);
-      double share = (double) (from + batch.size()) / files.size();
-      progress.report(share, "");
-      answered.accept(answers, share);
+      double fraction = (double) (from + batch.size()) / files.size();
+      progress.report(fraction, "");
+      answered.accept(answers, fraction);
     }
   }
 

@@ -91,9 +91,9 @@ final class StartProgress {
   }
 
   /** What happens before the start. */
-  void showWork(String what, double share) {
+  void showWork(String what, double fraction) {
     title.setText(what);
-    meter.show(share);
+    meter.show(fraction);
   }
 
   /** Sets when the start counts as slow. */
@@ -111,7 +111,7 @@ final class StartProgress {
   }
 
   /** How much of a move is done, or else how many services are up. */
-  static double share(LocalClusterStatus status) {
+  static double fractionDone(LocalClusterStatus status) {
     double up = (double) status.services().stream().filter(ServiceStatus::isUp).count();
     return status
         .move()
@@ -147,7 +147,7 @@ final class StartProgress {
       }
       services.getChildren().add(line(service));
     }
-    meter.show(share(status));
+    meter.show(fractionDone(status));
     showMove(status.move());
   }
 

@@ -56,7 +56,7 @@ final class StatusBar extends HBox implements AutoCloseable {
     Label title = new Label(first.title() + (others > 0 ? " +" + others : ""));
     ProgressBar bar = new ProgressBar();
     bar.setPrefWidth(BAR);
-    bar.progressProperty().bind(first.share());
+    bar.progressProperty().bind(first.fraction());
     Label message = new Label();
     message.textProperty().bind(first.message());
     tasks

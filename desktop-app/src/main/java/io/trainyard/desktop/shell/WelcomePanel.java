@@ -229,7 +229,7 @@ final class WelcomePanel extends ScrollPane {
   }
 
   private void show(LocalClusterStatus status, TaskProgressReporter task) {
-    task.report(StartProgress.share(status), "");
+    task.report(StartProgress.fractionDone(status), "");
     context.tasks().ui().execute(() -> progress.show(status));
   }
 

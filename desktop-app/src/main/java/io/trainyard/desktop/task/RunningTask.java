@@ -19,7 +19,7 @@ public final class RunningTask {
   private final String title;
   private final Executor ui;
   private final ReadOnlyStringWrapper message = new ReadOnlyStringWrapper("");
-  private final ReadOnlyDoubleWrapper share =
+  private final ReadOnlyDoubleWrapper fraction =
       new ReadOnlyDoubleWrapper(TaskProgressReporter.UNKNOWN);
   private final BooleanProperty ended = new SimpleBooleanProperty(false);
   private final AtomicBoolean cancelled = new AtomicBoolean();
@@ -39,8 +39,8 @@ public final class RunningTask {
   }
 
   /** Progress from 0 to 1, or {@link TaskProgressReporter#UNKNOWN}. */
-  public ReadOnlyDoubleProperty share() {
-    return share.getReadOnlyProperty();
+  public ReadOnlyDoubleProperty fraction() {
+    return fraction.getReadOnlyProperty();
   }
 
   /**
@@ -87,8 +87,8 @@ public final class RunningTask {
     }
   }
 
-  void publish(double newShare, String newMessage) {
-    share.set(newShare);
+  void publish(double newFraction, String newMessage) {
+    fraction.set(newFraction);
     message.set(newMessage);
   }
 

@@ -8,10 +8,10 @@ public interface TaskProgressReporter {
   /**
    * Reports progress.
    *
-   * @param share from 0 to 1, or {@link #UNKNOWN}
+   * @param fraction from 0 to 1, or {@link #UNKNOWN}
    * @param message translated message
    */
-  void report(double share, String message);
+  void report(double fraction, String message);
 
   /** Reports an upload. How long the answer then takes is unknown. */
   default void reportBytes(long sent, long total) {

@@ -104,8 +104,8 @@ public final class TaskRunner implements AutoCloseable {
   private TaskProgressReporter progress(RunningTask running) {
     return new TaskProgressReporter() {
       @Override
-      public void report(double share, String message) {
-        ui.execute(() -> running.publish(share, message));
+      public void report(double fraction, String message) {
+        ui.execute(() -> running.publish(fraction, message));
       }
 
       @Override

@@ -78,10 +78,10 @@ public final class SettingCheck {
     return new Fault(key, List.of(arguments), true);
   }
 
-  private static Optional<Fault> range(String typed, long least, long most, Fault fault) {
+  private static Optional<Fault> range(String typed, long min, long max, Fault fault) {
     try {
       long number = Long.parseLong(typed.strip());
-      return number < least || number > most ? Optional.of(fault) : Optional.empty();
+      return number < min || number > max ? Optional.of(fault) : Optional.empty();
     } catch (NumberFormatException e) {
       return Optional.of(fault);
     }

@@ -19,9 +19,9 @@ final class MicrophoneTake {
    *
    * @param progress receives all samples, with zeros for those to come, and how many have come
    */
-  float[] record(AudioDevice device, int most, ObjIntConsumer<float[]> progress)
+  float[] record(AudioDevice device, int max, ObjIntConsumer<float[]> progress)
       throws LineUnavailableException {
-    FloatBuffer clip = FloatBuffer.allocate(most);
+    FloatBuffer clip = FloatBuffer.allocate(max);
     device.record(
         block -> {
           clip.put(block, 0, Math.min(block.length, clip.remaining()));

@@ -93,8 +93,8 @@ final class DatasetListView extends VBox {
 
   private void showProgress(DatasetEntry.Uploading uploading, VBox line, HBox head, Label facts) {
     ProgressMeter meter = new ProgressMeter();
-    meter.show(Math.max(0, uploading.task().share().get()));
-    uploading.task().share().addListener((o, before, now) -> meter.show(now.doubleValue()));
+    meter.show(Math.max(0, uploading.task().fraction().get()));
+    uploading.task().fraction().addListener((o, before, now) -> meter.show(now.doubleValue()));
     facts.textProperty().bind(uploading.task().message());
     head.getChildren()
         .add(

@@ -258,8 +258,8 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
 
   private void reportProgress(TaskProgressReporter progress, long done, long total) {
     if (done < total) {
-      double share = (double) done / total;
-      progress.report(share, texts.get("datasets.sent", texts.formats().percent(share)));
+      double fraction = (double) done / total;
+      progress.report(fraction, texts.get("datasets.sent", texts.formats().percent(fraction)));
     } else {
       progress.report(TaskProgressReporter.UNKNOWN, texts.get("datasets.checked"));
     }

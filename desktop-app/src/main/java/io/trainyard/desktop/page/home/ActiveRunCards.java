@@ -39,10 +39,10 @@ final class ActiveRunCards extends VBox {
   void show(List<RunView> runs) {
     active = runs;
     boolean narrow = getWidth() > 0 && getWidth() < MIN_WIDTH_FOR_ALL;
-    int most = narrow ? MAX_CARDS - 1 : MAX_CARDS;
-    more.setVisible(active.size() > most);
-    more.setText(context.texts().get("home.more", active.size() - most));
-    List<RunView> few = active.stream().limit(most).toList();
+    int max = narrow ? MAX_CARDS - 1 : MAX_CARDS;
+    more.setVisible(active.size() > max);
+    more.setText(context.texts().get("home.more", active.size() - max));
+    List<RunView> few = active.stream().limit(max).toList();
     List<String> ids = few.stream().map(RunView::runId).toList();
     shown.entrySet().removeIf(entry -> closeIfGone(entry.getKey(), entry.getValue(), ids));
     for (RunView run : few) {

@@ -33,9 +33,10 @@ final class TimelineLane extends Region {
   }
 
   /** Over the whole time of the run. */
-  double mean(ToDoubleFunction<Slice> share) {
+  double mean(ToDoubleFunction<Slice> fraction) {
     return slices.stream()
-        .mapToDouble(slice -> share.applyAsDouble(slice) * (part(slice.to()) - part(slice.from())))
+        .mapToDouble(
+            slice -> fraction.applyAsDouble(slice) * (part(slice.to()) - part(slice.from())))
         .sum();
   }
 

@@ -43,22 +43,25 @@ final class TrainCommandLine {
   }
 
   /** A run records what differs from its model type, but the command starts from the dataset. */
-  private static boolean dependsOnDataset(HyperparameterDefinition<?> one, RunView run) {
-    if (TabularRecipe.isUsedBy(run.hyperparameters()) && FOLLOW_RECIPE.contains(one)) {
+  private static boolean dependsOnDataset(HyperparameterDefinition<?> definition, RunView run) {
+    if (TabularRecipe.isUsedBy(run.hyperparameters()) && FOLLOW_RECIPE.contains(definition)) {
       return true;
     }
-    if (one.equals(HyperparameterCatalog.FOLDS)) {
+    if (definition.equals(HyperparameterCatalog.FOLDS)) {
       // Recordings get a schedule and folds, also with a model type.
       return run.hyperparameters().additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
     }
-    return FOLLOW_DATASET.contains(one)
-        && one.defaultOf(run.model()).isPresent()
+    return FOLLOW_DATASET.contains(definition)
+        && definition.defaultOf(run.model()).isPresent()
         && (Encoder.of(run.hyperparameters()).isPresent()
             || !run.dataset().equals(TaskRequest.DEFAULT_DATASET));
   }
 
-  private static <T> String option(HyperparameterDefinition<T> one, RunView run) {
+  private static <T> String option(HyperparameterDefinition<T> definition, RunView run) {
     Hyperparameters settings = run.hyperparameters();
-    return " " + one.option() + " " + one.type().toText(settings.get(one, run.model()));
+    return " "
+        + definition.option()
+        + " "
+        + definition.type().toText(settings.get(definition, run.model()));
   }
 }

@@ -67,10 +67,10 @@ record RunCommandMenu(
   }
 
   private static boolean applies(RunCommand command, RunRow row) {
-    List<RunRow> one = List.of(row);
+    List<RunRow> onlyRow = List.of(row);
     return command == RunCommand.OPEN
-        || ((!haveSearch(one) || command.isForTrialsOfSearches())
-            && command.appliesTo(RunRows.runsOf(one)));
+        || ((!haveSearch(onlyRow) || command.isForTrialsOfSearches())
+            && command.appliesTo(RunRows.runsOf(onlyRow)));
   }
 
   /** Checks the runs again, because one may have ended while the menu was open. */

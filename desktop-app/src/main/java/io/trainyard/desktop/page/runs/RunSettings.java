@@ -40,10 +40,10 @@ final class RunSettings {
     this.all = List.copyOf(settings);
   }
 
-  private static @Nullable Object valueOf(HyperparameterDefinition<?> one, RunView run) {
-    return one.defaultOf(run.model()).isEmpty()
+  private static @Nullable Object valueOf(HyperparameterDefinition<?> definition, RunView run) {
+    return definition.defaultOf(run.model()).isEmpty()
         ? null
-        : run.hyperparameters().get(one, run.model());
+        : run.hyperparameters().get(definition, run.model());
   }
 
   /** The settings with at least two values among these runs. */

@@ -195,22 +195,24 @@ public final class RunsPage extends Page {
   }
 
   private void keyPressed(KeyEvent event) {
-    Optional<RunRow> one = Optional.ofNullable(table.getSelectionModel().getSelectedItem());
+    Optional<RunRow> selected = Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     KeyCode key = event.getCode();
     if (key == KeyCode.ENTER) {
-      one.ifPresent(this::open);
+      selected.ifPresent(this::open);
     } else if (key == KeyCode.DELETE) {
       menu.execute(
           RunCommand.REMOVE,
-          one.map(row -> rows.commandTargetsAt(row, table.selected())).orElseGet(rows::checked));
+          selected
+              .map(row -> rows.commandTargetsAt(row, table.selected()))
+              .orElseGet(rows::checked));
     } else if (key == KeyCode.SPACE) {
       table.selected().forEach(row -> row.checked().set(!row.checked().get()));
-    } else if ((key == KeyCode.RIGHT || key == KeyCode.LEFT) && one.isPresent()) {
-      RunGroup group = one.get().entry().get().group();
+    } else if ((key == KeyCode.RIGHT || key == KeyCode.LEFT) && selected.isPresent()) {
+      RunGroup group = selected.get().entry().get().group();
       if (group == null || group.open() != (key == KeyCode.LEFT)) {
         return;
       }
-      rows.toggle(one.get());
+      rows.toggle(selected.get());
     } else {
       return;
     }

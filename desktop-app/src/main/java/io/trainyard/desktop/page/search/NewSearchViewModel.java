@@ -188,9 +188,9 @@ final class NewSearchViewModel {
     return wholeNumberError(minutes, SearchRequest.MAX_MINUTES, "search.fault.minutes");
   }
 
-  private static Optional<Fault> wholeNumberError(StringProperty typed, int most, String key) {
+  private static Optional<Fault> wholeNumberError(StringProperty typed, int max, String key) {
     boolean valid =
-        typed.get().isBlank() || parse(typed).filter(n -> n >= 1 && n <= most).isPresent();
+        typed.get().isBlank() || parse(typed).filter(n -> n >= 1 && n <= max).isPresent();
     return valid ? Optional.empty() : Optional.of(SettingCheck.blocking(key));
   }
 

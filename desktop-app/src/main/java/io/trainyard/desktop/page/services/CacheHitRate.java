@@ -18,7 +18,7 @@ final class CacheHitRate {
 
   /** The hit rate of all reachable nodes; empty without requests. Blocks. */
   static OptionalDouble of(ClusterAddress cluster) {
-    return share(cluster.nodes().stream().map(node -> metrics(cluster, node)).toList());
+    return rate(cluster.nodes().stream().map(node -> metrics(cluster, node)).toList());
   }
 
   private static String metrics(ClusterAddress cluster, URI node) {
@@ -31,7 +31,7 @@ final class CacheHitRate {
   }
 
   /** The hit rate, 0 to 1, from metrics in Prometheus format. */
-  static OptionalDouble share(List<String> metrics) {
+  static OptionalDouble rate(List<String> metrics) {
     double hits = 0;
     double all = 0;
     for (String text : metrics) {

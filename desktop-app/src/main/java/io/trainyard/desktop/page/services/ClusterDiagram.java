@@ -96,8 +96,8 @@ final class ClusterDiagram extends Pane {
     double fitting = Math.floor((width + GAP) / (MIN_BOX_WIDTH + GAP));
     double top = 0;
     for (List<VBox> row : rows) {
-      int most = (int) Math.max(1, Math.min(row.size(), fitting));
-      int lineCount = (row.size() + most - 1) / most;
+      int max = (int) Math.max(1, Math.min(row.size(), fitting));
+      int lineCount = (row.size() + max - 1) / max;
       int each = (row.size() + lineCount - 1) / lineCount;
       double boxWidth = Math.floor(Math.min(MAX_BOX_WIDTH, (width - GAP * (each - 1)) / each));
       for (int from = 0; from < row.size(); from += each) {

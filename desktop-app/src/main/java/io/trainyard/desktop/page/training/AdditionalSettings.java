@@ -76,8 +76,8 @@ final class AdditionalSettings {
   }
 
   /** The options of a choice that suit the dataset. */
-  List<String> options(HyperparameterDefinition<?> one, Choice choice) {
-    return one == HyperparameterCatalog.ENCODER ? encoders : choice.options();
+  List<String> options(HyperparameterDefinition<?> definition, Choice choice) {
+    return definition == HyperparameterCatalog.ENCODER ? encoders : choice.options();
   }
 
   /** The encoder for the run; empty if it learns from scratch. */
@@ -118,16 +118,16 @@ final class AdditionalSettings {
             && LabelType.of(known) instanceof OneClass);
   }
 
-  private boolean suitsDataset(HyperparameterDefinition<?> one) {
+  private boolean suitsDataset(HyperparameterDefinition<?> definition) {
     DatasetView known = dataset;
     if (known == null) {
       return true;
     }
-    if (LabelType.of(known).obstacleTo(one).isPresent()
-        || (one == HyperparameterCatalog.ANSWER && KindViews.of(known.kind()).forecasts())) {
+    if (LabelType.of(known).obstacleTo(definition).isPresent()
+        || (definition == HyperparameterCatalog.ANSWER && KindViews.of(known.kind()).forecasts())) {
       return false;
     }
-    return switch (one.group()) {
+    return switch (definition.group()) {
       case AUGMENTATION -> KindViews.of(known.kind()).offersAugmentation();
       case STOPPING -> known.validationItems() > 0;
       case BASIC, NETWORK, LEARNING -> true;
@@ -135,15 +135,16 @@ final class AdditionalSettings {
   }
 
   /** What the user has typed. Each model type has its own value if the defaults differ. */
-  StringProperty typed(HyperparameterDefinition<?> one, ModelOption model) {
+  StringProperty typed(HyperparameterDefinition<?> definition, ModelOption model) {
     boolean shared =
         Stream.of(ModelType.values())
-                .map(one::defaultOf)
+                .map(definition::defaultOf)
                 .flatMap(Optional::stream)
                 .distinct()
                 .count()
             == 1;
-    return typed.computeIfAbsent(shared ? one.key() : one.key() + " " + model, key -> newInput());
+    return typed.computeIfAbsent(
+        shared ? definition.key() : definition.key() + " " + model, key -> newInput());
   }
 
   private StringProperty newInput() {
@@ -153,21 +154,22 @@ final class AdditionalSettings {
   }
 
   /** The value for a run without input. */
-  <T> T usual(HyperparameterDefinition<T> one, ModelOption model) {
-    return defaults.apply(model).get(one, model.type());
+  <T> T usual(HyperparameterDefinition<T> definition, ModelOption model) {
+    return defaults.apply(model).get(definition, model.type());
   }
 
   /** The value for the run; the default as long as the input is invalid. */
-  <T> T value(HyperparameterDefinition<T> one, ModelOption model) {
-    return HyperparameterTexts.parse(one, typed(one, model).get())
-        .orElseGet(() -> usual(one, model));
+  <T> T value(HyperparameterDefinition<T> definition, ModelOption model) {
+    return HyperparameterTexts.parse(definition, typed(definition, model).get())
+        .orElseGet(() -> usual(definition, model));
   }
 
-  Optional<Fault> error(HyperparameterDefinition<?> one, ModelOption model) {
-    String input = typed(one, model).get();
-    return input.isBlank() || HyperparameterTexts.parse(one, input).isPresent()
+  Optional<Fault> error(HyperparameterDefinition<?> definition, ModelOption model) {
+    String input = typed(definition, model).get();
+    return input.isBlank() || HyperparameterTexts.parse(definition, input).isPresent()
         ? Optional.empty()
-        : Optional.of(SettingCheck.blocking("hyperparameter.enter", texts.allowed(one.type())));
+        : Optional.of(
+            SettingCheck.blocking("hyperparameter.enter", texts.allowed(definition.type())));
   }
 
   Optional<Fault> firstError(ModelOption model) {

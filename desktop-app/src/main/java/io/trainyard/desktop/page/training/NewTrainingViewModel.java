@@ -90,7 +90,7 @@ final class NewTrainingViewModel {
     items = trainingItems;
     options = fitting;
     additional.setEncoders(encoders(), parent);
-    if (!canLearn(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
+    if (!suitsDataset(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
       modelChosen = false;
       model.set(fitting.best());
     }
@@ -108,7 +108,7 @@ final class NewTrainingViewModel {
 
   /** Selects a model for the user, unless it cannot learn the dataset. */
   void choose(ModelOption option) {
-    if (canLearn(option)) {
+    if (suitsDataset(option)) {
       modelChosen = true;
       model.set(option);
     }
@@ -118,7 +118,7 @@ final class NewTrainingViewModel {
     return !option.pretrained() || !encoders().isEmpty();
   }
 
-  private boolean canLearn(ModelOption option) {
+  private boolean suitsDataset(ModelOption option) {
     return offers(option) && unsuitableReason(option).isEmpty();
   }
 
@@ -176,7 +176,7 @@ final class NewTrainingViewModel {
   /** The models of a race. Encoding may take long, so an encoder needs a reason to take part. */
   List<ModelOption> racers() {
     return ModelOption.all().stream()
-        .filter(this::canLearn)
+        .filter(this::suitsDataset)
         .filter(
             option -> !option.pretrained() || isRecommended(option) || option.equals(model.get()))
         .toList();

@@ -144,7 +144,7 @@ public final class NewItemsCard extends VBox {
 
   private void follow(RunningTask task) {
     meter.show(0);
-    task.share().addListener((o, before, now) -> meter.show(Math.max(0, now.doubleValue())));
+    task.fraction().addListener((o, before, now) -> meter.show(Math.max(0, now.doubleValue())));
   }
 
   private void showItems(List<NewItem> items) {

@@ -71,7 +71,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
         .answer(
             byTable.getOrDefault(false, List.of()),
             progress,
-            (answers, share) ->
+            (answers, fraction) ->
                 answers.forEach((file, answer) -> found.accept(file, single(file, answer))));
     for (Path table : byTable.getOrDefault(true, List.of())) {
       try {

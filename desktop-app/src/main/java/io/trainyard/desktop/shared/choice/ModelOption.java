@@ -32,10 +32,11 @@ public record ModelOption(ModelType type, boolean pretrained) {
   }
 
   /** Whether a run can set the hyperparameter. An encoder sees each picture once, unchanged. */
-  public boolean has(HyperparameterDefinition<?> one) {
-    return one.defaultOf(type).isPresent()
+  public boolean has(HyperparameterDefinition<?> definition) {
+    return definition.defaultOf(type).isPresent()
         && (pretrained
-            ? one.group() != HyperparameterDefinition.Group.AUGMENTATION
-            : one != HyperparameterCatalog.ENCODER && one != HyperparameterCatalog.FINE_TUNE);
+            ? definition.group() != HyperparameterDefinition.Group.AUGMENTATION
+            : definition != HyperparameterCatalog.ENCODER
+                && definition != HyperparameterCatalog.FINE_TUNE);
   }
 }

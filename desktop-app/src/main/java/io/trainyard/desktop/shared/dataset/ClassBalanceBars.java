@@ -38,11 +38,9 @@ final class ClassBalanceBars extends ScrollPane {
   }
 
   void show(List<ClassCount> balance) {
-    long most = balance.stream().mapToLong(ClassCount::items).max().orElse(1);
+    long max = balance.stream().mapToLong(ClassCount::items).max().orElse(1);
     double nameWidth = nameWidth(balance);
-    lines
-        .getChildren()
-        .setAll(balance.stream().map(count -> line(count, most, nameWidth)).toList());
+    lines.getChildren().setAll(balance.stream().map(count -> line(count, max, nameWidth)).toList());
     double height = LINE_HEIGHT * Math.max(2, Math.min(LINES_WITHOUT_SCROLLING, balance.size()));
     setMinHeight(height);
     setPrefHeight(height);
@@ -54,12 +52,12 @@ final class ClassBalanceBars extends ScrollPane {
     return Math.max(MIN_NAME_WIDTH, Math.min(MAX_NAME_WIDTH, longest * CHARACTER_WIDTH));
   }
 
-  private Node line(ClassCount count, long most, double nameWidth) {
+  private Node line(ClassCount count, long max, double nameWidth) {
     Label name = LabelFactory.caption(count.name());
     name.setTooltip(new Tooltip(count.name()));
     Nodes.fixWidth(name, nameWidth);
     ProgressMeter meter = new ProgressMeter();
-    meter.show((double) count.items() / Math.max(1, most));
+    meter.show((double) count.items() / Math.max(1, max));
     Nodes.fillWidth(meter);
     Label number = LabelFactory.of(texts.formats().integer(count.items()), "mono");
     number.setMinWidth(56);

@@ -124,12 +124,12 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
   }
 
   /** An error is a sentence, which may take several lines. */
-  private static Stream<String> captions(ClassifiedFile one, Translations texts) {
-    String second = second(one, texts);
+  private static Stream<String> captions(ClassifiedFile item, Translations texts) {
+    String second = second(item, texts);
     return Stream.of(
-        answer(one, texts),
-        one.error() == null ? second : second.substring(0, second.length() / 2),
-        String.valueOf(one.file().getFileName()));
+        answer(item, texts),
+        item.error() == null ? second : second.substring(0, second.length() / 2),
+        String.valueOf(item.file().getFileName()));
   }
 
   private static String answer(ClassifiedFile item, Translations texts) {
@@ -162,7 +162,7 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
     return item.classes().size() > given ? text(item.classes().get(given), texts) : "";
   }
 
-  private static String text(ClassProbability one, Translations texts) {
-    return one.label() + " · " + texts.formats().percent(one.probability());
+  private static String text(ClassProbability item, Translations texts) {
+    return item.label() + " · " + texts.formats().percent(item.probability());
   }
 }

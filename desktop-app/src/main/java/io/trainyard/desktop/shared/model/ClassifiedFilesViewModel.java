@@ -130,17 +130,18 @@ final class ClassifiedFilesViewModel {
         .answer(
             files,
             reporter,
-            (answers, share) -> tasks.ui().execute(() -> add(answers, share, reporter)));
+            (answers, fraction) -> tasks.ui().execute(() -> add(answers, fraction, reporter)));
     return files.size();
   }
 
-  private void add(Map<Path, ItemPrediction> answers, double share, TaskProgressReporter reporter) {
+  private void add(
+      Map<Path, ItemPrediction> answers, double fraction, TaskProgressReporter reporter) {
     if (!reporter.isCancelled()) {
       List<ClassifiedFile> all = new ArrayList<>(pictures);
       answers.forEach((file, answer) -> all.add(withShortError(ClassifiedFile.of(file, answer))));
       all.sort(ClassifiedFile.LEAST_CERTAIN_FIRST);
       pictures.setAll(all);
-      progress.set(share);
+      progress.set(fraction);
     }
   }
 

@@ -43,7 +43,7 @@ record ModelRow(
     labels = List.copyOf(labels);
   }
 
-  boolean learning() {
+  boolean inTraining() {
     return modelId == null;
   }
 
@@ -60,7 +60,7 @@ record ModelRow(
   static Optional<ModelRow> of(RunView run) {
     RunResult result = run.result();
     if (result == null) {
-      return Optional.ofNullable(run.checkpoint()).map(saved -> learning(run, saved));
+      return Optional.ofNullable(run.checkpoint()).map(saved -> inTraining(run, saved));
     }
     return Optional.of(
         new ModelRow(
@@ -94,7 +94,7 @@ record ModelRow(
         model.labels());
   }
 
-  private static ModelRow learning(RunView run, Checkpoint checkpoint) {
+  private static ModelRow inTraining(RunView run, Checkpoint checkpoint) {
     RunProgress progress = run.progress();
     return new ModelRow(
         run.runId(),

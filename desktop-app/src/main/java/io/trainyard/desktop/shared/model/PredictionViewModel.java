@@ -63,7 +63,7 @@ final class PredictionViewModel {
     return question instanceof ModelQuestion.FileItem
         && details.get().map(known -> known.items().hasSimilarItems()).orElse(true)
         && row.get().encoder() != null
-        && !row.get().learning();
+        && !row.get().inTraining();
   }
 
   /** Whether an answer is awaited; the state may still have the one before. */
@@ -123,8 +123,8 @@ final class PredictionViewModel {
     boolean further =
         reassessed
             || now.checkpointIteration() != before.checkpointIteration()
-            || now.learning() != before.learning();
-    if ((before.learning() || reassessed) && !now.learning() && details.get().isPresent()) {
+            || now.inTraining() != before.inTraining();
+    if ((before.inTraining() || reassessed) && !now.inTraining() && details.get().isPresent()) {
       loadDetails(() -> {});
     }
     if (further) {

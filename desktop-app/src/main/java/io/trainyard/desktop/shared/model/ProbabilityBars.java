@@ -62,12 +62,12 @@ final class ProbabilityBars extends GridPane {
   private void show(List<ClassProbability> shown, Predicate<ClassProbability> best) {
     while (bars.size() < shown.size()) {
       Bar bar = new Bar();
-      addRow(bars.size(), bar.name, bar.meter, bar.share);
+      addRow(bars.size(), bar.name, bar.meter, bar.percent);
       bars.add(bar);
     }
     while (bars.size() > shown.size()) {
       Bar bar = bars.remove(bars.size() - 1);
-      getChildren().removeAll(bar.name, bar.meter, bar.share);
+      getChildren().removeAll(bar.name, bar.meter, bar.percent);
     }
     for (int i = 0; i < shown.size(); i++) {
       bars.get(i).show(shown.get(i), best.test(shown.get(i)));
@@ -85,15 +85,15 @@ final class ProbabilityBars extends GridPane {
   private final class Bar {
     private final Label name = LabelFactory.wrapped("", "class-name");
     private final ProgressMeter meter = new ProgressMeter();
-    private final Label share = LabelFactory.of("", "class-share");
+    private final Label percent = LabelFactory.of("", "class-share");
 
-    void show(ClassProbability one, boolean best) {
-      name.setText(one.label());
-      meter.show(one.probability());
-      share.setText(formats.percent(one.probability()));
-      meter.setAccessibleText(one.label() + " " + share.getText());
+    void show(ClassProbability entry, boolean best) {
+      name.setText(entry.label());
+      meter.show(entry.probability());
+      percent.setText(formats.percent(entry.probability()));
+      meter.setAccessibleText(entry.label() + " " + percent.getText());
       Nodes.mark(meter, "best", best);
-      Nodes.mark(share, "best", best);
+      Nodes.mark(percent, "best", best);
     }
   }
 }

@@ -207,7 +207,7 @@ class DatasetsViewModelTest {
     inWindow(() -> viewModel.upload(List.of(table), dataset -> dataset));
     await().until(() -> keys().equals(List.of("Uploading iris")));
     DatasetEntry.Uploading uploading = (DatasetEntry.Uploading) viewModel.entries().get().get(0);
-    await().until(() -> uploading.task().share().get() == 0.3);
+    await().until(() -> uploading.task().fraction().get() == 0.3);
 
     held.countDown();
     await()

@@ -16,12 +16,12 @@ class CacheHitRateTest {
         trainyard_cache_failures_total 7.0
         """;
 
-    assertThat(CacheHitRate.share(List.of(one, "trainyard_cache_hits_total 0.0\n", "")))
+    assertThat(CacheHitRate.rate(List.of(one, "trainyard_cache_hits_total 0.0\n", "")))
         .hasValue(0.75);
   }
 
   @Test
   void isEmptyWithoutRequests() {
-    assertThat(CacheHitRate.share(List.of("trainyard_cache_hits_total 0.0\n"))).isEmpty();
+    assertThat(CacheHitRate.rate(List.of("trainyard_cache_hits_total 0.0\n"))).isEmpty();
   }
 }

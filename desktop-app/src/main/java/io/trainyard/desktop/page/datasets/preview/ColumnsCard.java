@@ -81,7 +81,7 @@ final class ColumnsCard extends TitledCard {
 
   private void showNote() {
     List<ColumnPreview> columns = list.getItems();
-    long learned =
+    long inputs =
         columns.stream()
             .filter(column -> column.use() != ColumnUse.LEFT_OUT)
             .filter(column -> column.use() != ColumnUse.CLASS)
@@ -90,6 +90,6 @@ final class ColumnsCard extends TitledCard {
         .setText(
             viewModel.busy().get()
                 ? texts.get("datasets.reading.now")
-                : texts.get("datasets.learned", learned, columns.size()));
+                : texts.get("datasets.learned", inputs, columns.size()));
   }
 }

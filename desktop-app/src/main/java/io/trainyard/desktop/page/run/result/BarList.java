@@ -56,9 +56,9 @@ class BarList extends ScrollPane {
     GridPane.setMargin(part, new Insets(0, 0, 4, 0));
   }
 
-  static Node bar(double share) {
+  static Node bar(double fraction) {
     ProgressMeter meter = new ProgressMeter();
-    meter.show(share);
+    meter.show(fraction);
     meter.setMinWidth(40);
     GridPane.setHgrow(meter, Priority.ALWAYS);
     return meter;

@@ -65,10 +65,10 @@ final class ClassFiguresView extends BarList {
             });
   }
 
-  private void addSamples(ClassFigures one, List<ItemSample> samples) {
+  private void addSamples(ClassFigures figures, List<ItemSample> samples) {
     Node[] tiles =
         samples.stream()
-            .filter(sample -> sample.label().equals(one.name()))
+            .filter(sample -> sample.label().equals(figures.name()))
             .limit(MAX_SAMPLES)
             .flatMap(sample -> KindViews.drawing(sample).stream())
             .map(drawing -> drawing.tile(texts))
@@ -82,26 +82,26 @@ final class ClassFiguresView extends BarList {
     return LabelFactory.caption(texts.get("result.classes." + key));
   }
 
-  private void add(ClassFigures one) {
+  private void add(ClassFigures figures) {
     add(
         changes.versions().get().isPresent()
-            ? new ClassMenu(changes, one.name())
-            : LabelFactory.of(one.name(), "medium"),
-        BarList.bar(Objects.requireNonNullElse(one.recall(), 0.0)),
-        percent(one.recall()),
-        BarList.bar(Objects.requireNonNullElse(one.precision(), 0.0)),
-        percent(one.precision()),
-        one.predicted() == 0 && one.items() > 0
+            ? new ClassMenu(changes, figures.name())
+            : LabelFactory.of(figures.name(), "medium"),
+        BarList.bar(Objects.requireNonNullElse(figures.recall(), 0.0)),
+        percent(figures.recall()),
+        BarList.bar(Objects.requireNonNullElse(figures.precision(), 0.0)),
+        percent(figures.precision()),
+        figures.predicted() == 0 && figures.items() > 0
             ? BarList.figure(texts.get("result.classes.never"), "caption", "warning-text")
             : BarList.figure(
-                texts.get("result.classes.items", one.correct(), one.items()), "caption"));
+                texts.get("result.classes.items", figures.correct(), figures.items()), "caption"));
     if (tags) {
-      extend(percent(one.threshold()), percent(one.sureness()));
+      extend(percent(figures.threshold()), percent(figures.sureness()));
     }
   }
 
-  private Label percent(@Nullable Double share) {
+  private Label percent(@Nullable Double fraction) {
     return BarList.figure(
-        share == null ? LocalFormats.NONE : texts.formats().percent(share), "note-text");
+        fraction == null ? LocalFormats.NONE : texts.formats().percent(fraction), "note-text");
   }
 }

@@ -117,10 +117,10 @@ final class ConfusionMatrixView extends Region {
 
   private Label cell(int actual, int predicted, int all) {
     int count = counts.get(actual).get(predicted);
-    double share = all == 0 ? 0 : count / (double) all;
+    double fraction = all == 0 ? 0 : count / (double) all;
     // Mistakes are rare: the square root makes 1 % visible.
     double strength =
-        actual == predicted ? 0.12 + 0.5 * share : Math.min(0.9, Math.sqrt(share) * 2);
+        actual == predicted ? 0.12 + 0.5 * fraction : Math.min(0.9, Math.sqrt(fraction) * 2);
     Color colour = actual == predicted ? correctColour : mistakeColour;
     Label cell = LabelFactory.of(count == 0 ? "" : Integer.toString(count), "confusion-cell");
     if (count >= LONG_NUMBER) {

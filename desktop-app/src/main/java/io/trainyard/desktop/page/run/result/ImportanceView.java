@@ -23,15 +23,15 @@ final class ImportanceView extends BarList {
 
   void show(List<ColumnImportance> columns, ScoreMetric metric) {
     begin(texts.get("result.columns.hint." + metric.word()));
-    double most = columns.stream().mapToDouble(ColumnImportance::loss).max().orElse(0);
-    columns.stream().limit(MAX_COLUMNS).forEach(column -> add(column, most, metric));
+    double max = columns.stream().mapToDouble(ColumnImportance::loss).max().orElse(0);
+    columns.stream().limit(MAX_COLUMNS).forEach(column -> add(column, max, metric));
   }
 
-  private void add(ColumnImportance column, double most, ScoreMetric metric) {
+  private void add(ColumnImportance column, double max, ScoreMetric metric) {
     boolean matters = column.loss() > column.noise();
     add(
         LabelFactory.of(column.column(), matters ? "medium" : "muted"),
-        BarList.bar(matters ? column.loss() / most : 0),
+        BarList.bar(matters ? column.loss() / max : 0),
         matters
             ? BarList.figure(loss(column.loss(), metric), "note-text")
             : BarList.figure(texts.get("result.withinNoise"), "caption"));

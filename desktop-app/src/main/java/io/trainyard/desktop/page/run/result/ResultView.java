@@ -6,7 +6,7 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.shared.change.DatasetChanges;
-import io.trainyard.desktop.shared.change.ImprovementLine;
+import io.trainyard.desktop.shared.model.ImprovementLine;
 import java.util.Objects;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;

@@ -32,7 +32,7 @@ final class ThresholdView extends HBox {
   private static final double CONTROLS_WIDTH = 260;
   private static final double MAX_CHART_HEIGHT = 340;
   private static final double MIN_THRESHOLD = 0.0001;
-  private static final List<Double> SHARES = List.of(0.0, 0.5, 1.0);
+  private static final List<Double> AXIS_VALUES = List.of(0.0, 0.5, 1.0);
 
   private final Translations texts;
   private final ResultViewModel viewModel;
@@ -162,6 +162,6 @@ final class ThresholdView extends HBox {
 
   private ItemAxis axis(String key, double area) {
     return ItemAxis.ofNumbers(
-        texts.get(key, texts.formats().fixed(area, 2)), SHARES, texts.formats()::percent);
+        texts.get(key, texts.formats().fixed(area, 2)), AXIS_VALUES, texts.formats()::percent);
   }
 }

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.shared.change;
+package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ImprovementSentences;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.shared.change;
+package io.trainyard.desktop.shared.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
