@@ -62,7 +62,12 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
     return clientFor(nodes).withUserAgent(UserAgents.DESKTOP);
   }
 
-  /** A client that asks only this node, for its own state. */
+  /** Asks the master for its version, which also checks the token. Blocks. */
+  public String fetchVersion() {
+    return client().cluster().view().version();
+  }
+
+  /** Returns a client that asks only this node, for the node's own state. */
   public TrainyardClient clientFor(URI node) {
     return clientFor(List.of(node));
   }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.context;
 
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
@@ -40,7 +41,7 @@ public record PageContext(
     Navigation navigation,
     Clock clock) {
 
-  /** See {@link ClusterConnection#client}. */
+  /** Returns the REST client, whose calls block. It is for view models, not for views. */
   public TrainyardClient client() {
     return connection.client();
   }
@@ -89,5 +90,9 @@ public record PageContext(
   /** Whether no saved cluster is selected. */
   public boolean usesLocalCluster() {
     return preferences.get().cluster() == null;
+  }
+
+  public ClusterApi clusterApi() {
+    return new ClusterApi(connection);
   }
 }

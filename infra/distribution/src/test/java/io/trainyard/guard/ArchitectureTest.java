@@ -6,13 +6,16 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.ObjectInputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -56,6 +59,18 @@ class ArchitectureTest {
           List.of("contract", "client", "localcluster"),
           "tools",
           List.of("contract", "client", "localcluster", "cli", "desktop"));
+
+  /** The layers of desktop-app/README.md, from the top, with their packages. */
+  private static final List<List<String>> DESKTOP_LAYERS =
+      List.of(
+          List.of("shell"),
+          List.of("page"),
+          List.of("shared"),
+          List.of("kind"),
+          List.of("context"),
+          List.of("control", "chart", "log"),
+          List.of("cluster", "live", "preferences"),
+          List.of("task", "text", "theme"));
 
   @ArchTest
   static void eachModuleUsesOnlyThoseThatItMay(JavaClasses all) {
@@ -220,6 +235,50 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.kafka..");
+
+  /** Each package counts for itself, so a parent and its child cannot use each other either. */
+  @ArchTest
+  static final ArchRule thePackagesOfTheDesktopFormNoCycle =
+      SlicesRuleDefinition.slices().matching("io.trainyard.desktop.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule noPageOfTheDesktopKnowsAnother =
+      SlicesRuleDefinition.slices()
+          .matching("io.trainyard.desktop.page.(*)..")
+          .should()
+          .notDependOnEachOther();
+
+  @ArchTest
+  static void noLayerOfTheDesktopUsesAHigherOne(JavaClasses all) {
+    List<String> higher = new ArrayList<>(List.of("io.trainyard.desktop"));
+    for (List<String> layer : DESKTOP_LAYERS) {
+      List<String> own = layer.stream().map(name -> "io.trainyard.desktop." + name + "..").toList();
+      noClasses()
+          .that()
+          .resideInAnyPackage(own.toArray(String[]::new))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(higher.toArray(String[]::new))
+          .check(all);
+      higher.addAll(own);
+    }
+  }
+
+  @ArchTest
+  static void eachPackageOfTheDesktopBelongsToALayer(JavaClasses all) {
+    assertThat(all.getPackage("io.trainyard.desktop").getSubpackages())
+        .map(JavaPackage::getRelativeName)
+        .containsExactlyInAnyOrderElementsOf(
+            DESKTOP_LAYERS.stream().flatMap(List::stream).toList());
+  }
+
+  @ArchTest
+  static void noViewUsesTheRestClient(JavaClasses all) {
+    assertThat(ViewRule.views(all))
+        .map(JavaClass::getSimpleName)
+        .contains("StorageCard", "RunsPage", "FineTuneButton");
+    assertThat(ViewRule.usesOfTheClient(all)).isEmpty();
+  }
 
   @ArchTest
   static final ArchRule onlyTheDesktopUsesJavaFx =

@@ -1,28 +1,21 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.encoder.EncoderView;
-import io.trainyard.contract.run.DatasetDefaultsView;
-import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -54,9 +47,7 @@ final class TrainBar extends VBox {
   private final Selection selection = new Selection();
   private @Nullable DatasetEntry entry;
   private @Nullable Object askedFor;
-  private @Nullable Answer answer;
-
-  private record Answer(TrainingPlan plan, Duration time) {}
+  private @Nullable TrainingPlan answer;
 
   TrainBar(PageContext context, UploadPreviewViewModel preview) {
     this.context = context;
@@ -136,29 +127,10 @@ final class TrainBar extends VBox {
     showUnknown("datasets.choosing");
     context.start(
         selection.guard(
-            BackgroundTask.unlisted(id, progress -> fetch(id))
+            BackgroundTask.unlisted(id, progress -> TrainingPlan.fetch(context, id))
                 .onSuccess(this::showAnswer)
                 // Training needs no recommendation, and reports what is wrong.
                 .onFailure(failure -> failed())));
-  }
-
-  /** Empty from a master that recommends nothing. */
-  private Optional<Answer> fetch(String id) {
-    TrainyardClient client = context.client();
-    DatasetDefaultsView defaults = client.datasets().defaults(id);
-    Recommendation best = defaults.recommended();
-    ExpectedTimes times = defaults.expected();
-    if (best == null || times == null) {
-      return Optional.empty();
-    }
-    EncoderView weights =
-        Encoder.of(best.hyperparameters())
-            .map(encoder -> client.encoders().find(encoder.key()))
-            .orElse(null);
-    return Optional.of(
-        new Answer(
-            new TrainingPlan(texts, best, weights),
-            Duration.ofSeconds(times.recommendedSeconds())));
   }
 
   private void failed() {
@@ -173,7 +145,7 @@ final class TrainBar extends VBox {
     reason.setVisible(false);
   }
 
-  private void showAnswer(Optional<Answer> found) {
+  private void showAnswer(Optional<TrainingPlan> found) {
     showUnknown("datasets.chosenLater");
     answer = found.orElse(null);
     showPlan();
@@ -181,13 +153,9 @@ final class TrainBar extends VBox {
 
   private void showPlan() {
     if (answer != null && entry != null && isVisible()) {
-      model.setText(
-          texts.get(
-              "datasets.recommended",
-              name(answer.plan().best().model()),
-              answer.plan().time(answer.time())));
-      plan.setText(answer.plan().sentences(entry));
-      reason.setText(ReasonTexts.of(texts, answer.plan().best().choice()));
+      model.setText(texts.get("datasets.recommended", name(answer.best().model()), answer.time()));
+      plan.setText(answer.sentences(entry));
+      reason.setText(ReasonTexts.of(texts, answer.best().choice()));
     }
   }
 
@@ -222,12 +190,12 @@ final class TrainBar extends VBox {
   }
 
   private void submit(String dataset) {
-    TaskRequest request = TaskRequest.ofDataset(dataset);
+
     submitting.set(true);
     context
         .run(
             texts.get("training.starting"),
-            progress -> context.client().runs().submit(request).runId(),
+            progress -> new DatasetApi(context.connection()).train(dataset),
             runId -> {
               // The run may download what the plan has announced.
               askedFor = null;

@@ -1,10 +1,15 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.text.ReasonTexts;
@@ -12,14 +17,33 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says in plain words what Train will do.
  *
- * @param weights those of the recommended encoder; null if there is none
+ * @param weights the weights of the recommended encoder; null if there is none
+ * @param training the expected time, without a download
  */
-record TrainingPlan(Translations texts, Recommendation best, @Nullable EncoderView weights) {
+record TrainingPlan(
+    Translations texts, Recommendation best, @Nullable EncoderView weights, Duration training) {
+  /** Asks the master, and blocks. Returns nothing if the master recommends nothing. */
+  static Optional<TrainingPlan> fetch(PageContext context, String dataset) {
+    TrainyardClient client = context.client();
+    DatasetDefaultsView defaults = client.datasets().defaults(dataset);
+    Recommendation best = defaults.recommended();
+    ExpectedTimes times = defaults.expected();
+    if (best == null || times == null) {
+      return Optional.empty();
+    }
+    EncoderView weights =
+        Encoder.of(best.hyperparameters())
+            .map(encoder -> client.encoders().find(encoder.key()))
+            .orElse(null);
+    Duration training = Duration.ofSeconds(times.recommendedSeconds());
+    return Optional.of(new TrainingPlan(context.texts(), best, weights, training));
+  }
 
   /** How the model is tested, what is downloaded, and what will make it worse. */
   String sentences(DatasetEntry entry) {
@@ -39,7 +63,7 @@ record TrainingPlan(Translations texts, Recommendation best, @Nullable EncoderVi
   }
 
   /** The speed of a download is unknown, so the time leaves it out, and says so. */
-  String time(Duration training) {
+  String time() {
     String expected = texts.formats().expected(training);
     return weights == null || weights.state() == EncoderView.State.STORED
         ? expected

@@ -55,8 +55,9 @@ public final class RunItemsView extends ScrollPane {
 
   private Loaded load(RunView run) {
     String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
-    DatasetView dataset = context.client().datasets().find(ref);
-    return new Loaded(dataset, new DatasetApi(context.connection()).samples(dataset));
+    DatasetApi api = new DatasetApi(context.connection());
+    DatasetView dataset = api.find(ref);
+    return new Loaded(dataset, api.samples(dataset));
   }
 
   private void fill(Loaded loaded) {

@@ -83,7 +83,7 @@ final class TimelineCard extends VBox {
       context.start(
           selection.guard(
               BackgroundTask.unlisted(
-                      run.runId(), progress -> context.client().cluster().timeline(run.runId()))
+                      run.runId(), progress -> context.clusterApi().timeline(run.runId()))
                   .onSuccess(this::draw)
                   .orLog("The master has no timeline")));
     }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.chart.PointSeries;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
@@ -58,6 +59,10 @@ final class RunCurves {
     this.source = source;
     this.tasks = tasks;
     this.clock = clock;
+  }
+
+  static Function<String, MetricHistory> fromMaster(PageContext context) {
+    return runId -> context.client().runs().metrics(runId, POINTS);
   }
 
   /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */

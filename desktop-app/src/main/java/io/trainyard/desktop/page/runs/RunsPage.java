@@ -14,6 +14,7 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
+import io.trainyard.desktop.shared.model.ModelApi;
 import io.trainyard.desktop.shared.runs.RunGroup;
 import io.trainyard.desktop.shared.runs.RunGrouping;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -82,7 +83,7 @@ public final class RunsPage extends Page {
   public record SavedView(String groupedBy, boolean charts) {}
 
   public RunsPage(PageContext context) {
-    this(context, runId -> context.client().runs().metrics(runId, RunCurves.POINTS));
+    this(context, RunCurves.fromMaster(context));
   }
 
   /**
@@ -312,7 +313,7 @@ public final class RunsPage extends Page {
 
   private void loadLabels() {
     context.start(
-        BackgroundTask.unlisted(VIEW, progress -> context.client().models().list().models())
+        BackgroundTask.unlisted(VIEW, progress -> new ModelApi(context.connection()).list())
             .onSuccess(
                 models -> {
                   labels.clear();

@@ -43,7 +43,7 @@ public final class SearchPage extends Page {
   private int updates;
 
   public SearchPage(PageContext context) {
-    this(context, new SearchApi(context::client));
+    this(context, new SearchApi(context.connection()));
   }
 
   SearchPage(PageContext context, SearchApi api) {

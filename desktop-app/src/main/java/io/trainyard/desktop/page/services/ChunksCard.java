@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.services;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
@@ -55,7 +56,8 @@ final class ChunksCard extends TitledCard {
     }
     RunningTask started =
         context.start(
-            BackgroundTask.unlisted(name, progress -> context.client().datasets().chunks(name))
+            BackgroundTask.unlisted(
+                    name, progress -> new DatasetApi(context.connection()).chunks(name))
                 .onSuccess(this::show)
                 .onFailure(this::showFailure));
     loading = started;

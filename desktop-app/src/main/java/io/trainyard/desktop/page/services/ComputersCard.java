@@ -97,9 +97,7 @@ final class ComputersCard extends TitledCard {
       context.start(
           BackgroundTask.unlisted(
                   texts.get("computers.title"),
-                  progress ->
-                      new Listed(
-                          context.client().cluster().computers().computers(), local.guestName()))
+                  progress -> new Listed(context.clusterApi().computers(), local.guestName()))
               .onSuccess(this::show)
               .orLog("The master lists no computers"));
     }

@@ -49,8 +49,7 @@ final class EventsCard extends TitledCard {
     if (context.isConnected()) {
       context.start(
           BackgroundTask.unlisted(
-                  texts.get("computers.events"),
-                  progress -> context.client().cluster().events().events())
+                  texts.get("computers.events"), progress -> context.clusterApi().events())
               .onSuccess(this::show)
               .orLog("The master lists no events"));
     }

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.services;
 
-import io.trainyard.client.ClusterClient;
-import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.LoadHistory.Sample;
 import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.PlainChart;
@@ -43,7 +41,7 @@ final class LoadDialog {
   private final FlowPane charts = new FlowPane(12, 16);
   private final Map<String, PlainChart> byKey = new HashMap<>();
   private final Selection selection = new Selection();
-  private Function<ClusterClient, LoadHistory> source = client -> new LoadHistory(List.of());
+  private String shownName = "";
   private boolean ofComputer;
 
   LoadDialog(PageContext context, Window owner) {
@@ -63,7 +61,7 @@ final class LoadDialog {
   void show(String name, String title, boolean computer) {
     selection.changed();
     ofComputer = computer;
-    source = client -> computer ? client.loadOfComputer(name) : client.loadOfService(name);
+    shownName = name;
     dialog.setTitle(texts.get("computers.load.title", title));
     dialog.setHeaderText(dialog.getTitle());
     charts.getChildren().clear();
@@ -72,13 +70,14 @@ final class LoadDialog {
   }
 
   void poll() {
-    Function<ClusterClient, LoadHistory> asked = source;
+    String name = shownName;
+    boolean computer = ofComputer;
     if (dialog.isShowing()) {
       context.start(
           selection.guard(
               BackgroundTask.unlisted(
                       dialog.getTitle(),
-                      progress -> asked.apply(context.client().cluster()).samples())
+                      progress -> context.clusterApi().load(name, computer).samples())
                   .onSuccess(this::draw)
                   .onFailure(failure -> say(FailureMessage.of(texts, failure).happened()))));
     }

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.services;
 
+import io.trainyard.contract.cluster.StorageReport;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -13,8 +15,10 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.storage.FormerData;
 import io.trainyard.localcluster.storage.HomeStorage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -78,11 +82,7 @@ final class StorageCard extends TitledCard {
     askedMaster = asks;
     context.start(
         BackgroundTask.unlisted(
-                texts.get("computers.storage"),
-                progress ->
-                    new Measured(
-                        storage().measure(asks ? context.client().cluster().storage() : null),
-                        asks))
+                texts.get("computers.storage"), progress -> measure(asks, ClusterApi::storage))
             .onSuccess(this::show)
             .onFailure(failure -> note().setText(FailureMessage.of(texts, failure).happened())));
   }
@@ -90,6 +90,13 @@ final class StorageCard extends TitledCard {
   /** The master of a joined cluster tells of another computer's disk. */
   private boolean hasMaster() {
     return context.isConnected() && !local.topology().isJoined();
+  }
+
+  /** Blocks. Only the master can tell how the space of the databases is divided. */
+  private Measured measure(boolean asksMaster, Function<ClusterApi, StorageReport> call)
+      throws IOException {
+    return new Measured(
+        storage().measure(asksMaster ? call.apply(context.clusterApi()) : null), asksMaster);
   }
 
   private HomeStorage storage() {
@@ -165,8 +172,7 @@ final class StorageCard extends TitledCard {
           title,
           progress -> {
             storage().deleteCopies();
-            return new Measured(
-                storage().measure(asks ? context.client().cluster().freeStorage() : null), asks);
+            return measure(asks, ClusterApi::freeStorage);
           },
           this::show);
     }

@@ -135,7 +135,9 @@ final class ClustersCard extends TitledCard {
     showAnswer(texts.get("settings.asking", cluster.address()), false);
     context
         .start(
-            BackgroundTask.of(texts.get("settings.add"), progress -> fetchVersion(cluster))
+            BackgroundTask.of(
+                    texts.get("settings.add"),
+                    progress -> ClusterAddress.of(cluster, home).fetchVersion())
                 .onSuccess(version -> added(cluster, version))
                 .onFailure(failure -> showAnswer(reason(cluster, failure), true)))
         .onEnd(() -> showAnswer("", false));
@@ -158,10 +160,6 @@ final class ClustersCard extends TitledCard {
       return texts.get("settings.silent", cluster.address());
     }
     return FailureMessage.of(texts, failure).happened();
-  }
-
-  private String fetchVersion(SavedCluster cluster) {
-    return ClusterAddress.of(cluster, home).client().cluster().view().version();
   }
 
   private void added(SavedCluster cluster, String version) {

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.client.DatasetsClient;
-import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -11,6 +9,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.shared.choice.NewestDataset;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
@@ -36,6 +34,7 @@ final class DatasetChoice extends HBox {
   private static final double BOX_WIDTH = 220;
 
   private final PageContext context;
+  private final DatasetApi api;
   private final Translations texts;
   private final NewTrainingViewModel form;
   private final Runnable onChange;
@@ -61,6 +60,7 @@ final class DatasetChoice extends HBox {
     super(12);
     this.context = context;
     this.texts = context.texts();
+    this.api = new DatasetApi(context.connection());
     this.form = form;
     this.onChange = onChange;
     Label title = LabelFactory.of(texts.get("training.dataset"), "card-title");
@@ -117,22 +117,10 @@ final class DatasetChoice extends HBox {
     if (context.isConnected()) {
       String wanted = form.dataset().get();
       context.start(
-          BackgroundTask.unlisted(texts.get("training.dataset"), progress -> listWith(wanted))
+          BackgroundTask.unlisted(texts.get("training.dataset"), progress -> api.listWith(wanted))
               .onSuccess(this::show)
               .onFailure(failure -> facts.setText(texts.get("training.datasetsUnknown"))));
     }
-  }
-
-  /** The master does not list earlier versions, but one of them may be chosen. */
-  private List<DatasetView> listWith(String wanted) {
-    DatasetList list = client().list();
-    return list.earlierVersions().containsValue(wanted)
-        ? Stream.concat(list.datasets().stream(), Stream.of(client().find(wanted))).toList()
-        : list.datasets();
-  }
-
-  private DatasetsClient client() {
-    return context.client().datasets();
   }
 
   private void show(List<DatasetView> datasets) {
@@ -167,7 +155,7 @@ final class DatasetChoice extends HBox {
     String id = dataset.get().id();
     context.start(
         selection.guard(
-            BackgroundTask.unlisted(id, progress -> client().defaults(id))
+            BackgroundTask.unlisted(id, progress -> api.defaults(id))
                 .onSuccess(defaults -> useDefaults(dataset.get(), defaults))
                 // The master checks the settings again, so the usual ones are good enough.
                 .onFailure(failure -> useUsualDefaults())));

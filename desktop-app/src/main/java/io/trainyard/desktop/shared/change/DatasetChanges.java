@@ -7,11 +7,15 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import java.net.HttpURLConnection;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -122,6 +126,13 @@ public final class DatasetChanges implements AutoCloseable {
         .get()
         .map(all -> LabelSet.of(all.shown()))
         .orElse(new LabelSet(List.of(), false));
+  }
+
+  /** Returns the work that draws a new file as an item of the dataset that is shown now. */
+  BlockingWork<Optional<ItemDrawing>> preview(Path file) {
+    KindView kind = KindViews.of(versions.get().map(all -> all.shown().kind()).orElse(""));
+    Optional<String> run = runId;
+    return progress -> kind.preview(file, context.client().models(), run);
   }
 
   /** Names the keys that decide about an item; empty if the dataset cannot be changed. */

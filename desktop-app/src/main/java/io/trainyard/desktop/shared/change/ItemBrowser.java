@@ -97,11 +97,7 @@ public final class ItemBrowser extends VBox {
    * @param first the user can change it, unless it names an answer
    */
   public void show(String id, List<String> classes, ItemFilter first) {
-    show(
-        id,
-        classes,
-        first,
-        filter -> context.client().datasets().listItems(id, filter, 0, PagedItems.PAGE));
+    show(id, classes, first, filter -> PagedItems.firstPage(context, id, filter));
   }
 
   /** The same with another source, which may block, for the first page. */

@@ -3,8 +3,6 @@ package io.trainyard.desktop.shared.change;
 import io.trainyard.client.Proposals;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.kind.KindView;
-import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
@@ -95,13 +93,10 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
   private Node preview(DatasetChanges changes, Path file, double side) {
     PageContext context = changes.context();
     StackPane frame = new StackPane();
-    KindView kind =
-        KindViews.of(changes.versions().get().map(all -> all.shown().kind()).orElse(""));
-    Optional<String> run = changes.runId();
+
     RunningTask reading =
         context.start(
-            BackgroundTask.unlisted(
-                    name(), progress -> kind.preview(file, context.client().models(), run))
+            BackgroundTask.unlisted(name(), changes.preview(file))
                 .onSuccess(
                     found ->
                         found.ifPresent(

@@ -50,6 +50,11 @@ final class PagedItems implements ItemSource {
     pages.put(0, listed(first));
   }
 
+  /** Loads the page with which to create the items. Blocks. */
+  static ItemList firstPage(PageContext context, String dataset, ItemFilter filter) {
+    return context.client().datasets().listItems(dataset, filter, 0, PAGE);
+  }
+
   @Override
   public int size() {
     return size;

@@ -65,7 +65,7 @@ public final class ImprovementLine extends VBox {
         node -> node.filter(any -> question.equals(asked)).ifPresent(getChildren()::add);
     context.start(
         BackgroundTask.unlisted(
-                runId, progress -> context.client().models().improvement(runId, since.orElse(null)))
+                runId, progress -> new ModelApi(context.connection()).improvement(runId, since))
             .onSuccess(found -> answer.accept(line(found)))
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
   }

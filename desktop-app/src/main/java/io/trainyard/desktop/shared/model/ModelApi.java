@@ -1,7 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.HeardClip;
@@ -15,41 +15,42 @@ import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.kind.forecast.ForecastItems;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /** The model calls of the cluster, which block. Tests override them. */
-class ModelApi {
+public class ModelApi {
   /** How many classes are returned for each of several pictures. */
   static final int CLASSES_SHOWN = 3;
 
-  private final Supplier<TrainyardClient> client;
+  private final ClusterConnection connection;
 
-  ModelApi(Supplier<TrainyardClient> client) {
-    this.client = client;
+  public ModelApi(ClusterConnection connection) {
+    this.connection = connection;
   }
 
-  List<ModelView> list() {
-    return client.get().models().list().models();
+  public List<ModelView> list() {
+    return models().list().models();
   }
 
   /** Classifies an image with the model of a run, or with its newest checkpoint. */
   Prediction predict(String runId, byte[] file) {
-    return client.get().models().predict(runId, PictureFile.of(file));
+    return models().predict(runId, PictureFile.of(file));
   }
 
   /** Classifies a row of a table, or the values of an item. */
   Prediction predict(String runId, ItemRequest item) {
-    return client.get().models().predict(runId, item);
+    return models().predict(runId, item);
   }
 
   /** Classifies several image files. The answers are in the order of the files. */
   List<ItemPrediction> predictAll(String runId, List<Path> pictures) {
-    return client
-        .get()
-        .models()
+    return models()
         .predictPictures(runId, pictures, Invert.AUTO, Fit.AUTO, CLASSES_SHOWN)
         .predictions();
   }
@@ -60,9 +61,7 @@ class ModelApi {
    * @return notes about the whole file
    */
   List<String> predictFile(String runId, Path file, Path answers, TransferProgress progress) {
-    return client
-        .get()
-        .models()
+    return models()
         .withRemarks()
         .withProbabilities()
         .predictTable(runId, file, answers, progress)
@@ -71,17 +70,17 @@ class ModelApi {
 
   /** The training pictures that are most like an image; empty for a model without an encoder. */
   List<AssessedItem.Place> similar(String runId, byte[] picture) {
-    return client.get().models().similar(runId, PictureFile.of(picture)).pictures();
+    return models().similar(runId, PictureFile.of(picture)).pictures();
   }
 
   /** A sound file as the model hears it. */
   HeardClip clip(String runId, byte[] file) {
-    return client.get().models().clip(runId, file);
+    return models().clip(runId, file);
   }
 
   ModelDetails details(String runId) {
-    ModelInputs inputs = client.get().models().inputs(runId);
-    RunResult result = client.get().runs().find(runId).result();
+    ModelInputs inputs = models().inputs(runId);
+    RunResult result = connection.client().runs().find(runId).result();
     return new ModelDetails(
         inputs, result == null ? List.of() : classes(runId, result, inputs.labels()));
   }
@@ -89,7 +88,7 @@ class ModelApi {
   /** Counts the items of the verdict. */
   private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
     try {
-      return client.get().models().assessment(runId, 0, 0).current().classes().stream()
+      return models().assessment(runId, 0, 0).current().classes().stream()
           .map(
               figures ->
                   new ClassAccuracy(
@@ -104,22 +103,35 @@ class ModelApi {
     }
   }
 
+  Improvement improvement(String runId, Optional<String> since) {
+    return models().improvement(runId, since.orElse(null));
+  }
+
+  /** Saves the forecast of all series from the model's own history as CSV. */
+  public void forecast(String runId, Path file) {
+    models().predictTable(runId, ForecastItems.ownHistory(), file, TransferProgress.NONE);
+  }
+
   void download(String modelId, ModelFormat format, Path destination, TransferProgress progress) {
     switch (format) {
-      case DL4J -> client.get().models().downloadWithEncoder(modelId, destination, progress);
-      case ONNX -> client.get().models().downloadOnnx(modelId, destination, progress);
+      case DL4J -> models().downloadWithEncoder(modelId, destination, progress);
+      case ONNX -> models().downloadOnnx(modelId, destination, progress);
     }
   }
 
   void label(String runId, String label) {
-    client.get().models().label(runId, label);
+    models().label(runId, label);
   }
 
   void unlabel(String runId, String label) {
-    client.get().models().unlabel(runId, label);
+    models().unlabel(runId, label);
   }
 
   void remove(String runId) {
-    client.get().models().remove(runId);
+    models().remove(runId);
+  }
+
+  private ModelsClient models() {
+    return connection.client().models();
   }
 }

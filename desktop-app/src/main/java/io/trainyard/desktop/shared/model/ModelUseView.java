@@ -58,7 +58,7 @@ public final class ModelUseView extends ScrollPane {
       PageContext context, Function<FileChooser, @Nullable File> saveDialog, Runnable saveReport) {
     this.context = context;
     this.texts = context.texts();
-    this.api = new ModelApi(context::client);
+    this.api = new ModelApi(context.connection());
     this.save = new SaveModelMenu(context, api, saveDialog);
     Button report =
         Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), saveReport);

@@ -101,7 +101,7 @@ final class PredictTokensView extends VBox {
     dialog.setTitle(texts.get("models.token.title"));
     dialog.setHeaderText(dialog.getTitle());
     DialogPane pane = dialog.getDialogPane();
-    PredictTokenApi api = new PredictTokenApi(context::client);
+    PredictTokenApi api = new PredictTokenApi(context.connection());
     pane.setContent(
         new PredictTokensView(context, api, models, token -> confirm(texts, pane, token)));
     pane.getButtonTypes()

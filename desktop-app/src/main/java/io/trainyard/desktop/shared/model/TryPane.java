@@ -43,7 +43,7 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   /** Creates the pane without a model. */
   public TryPane(DatasetChanges changes) {
-    this(changes, new ModelApi(changes.context().connection()::client));
+    this(changes, new ModelApi(changes.context().connection()));
   }
 
   TryPane(DatasetChanges changes, ModelApi api) {

@@ -17,6 +17,7 @@ import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class TrainingPlanTest {
             ModelType.MLP,
             new Hyperparameters(30, 16, 0.001, 42, Map.of("folds", folds)),
             new ModelChoice("", List.of(reasons)));
-    return new TrainingPlan(new Translations(Language.ENGLISH), best, null)
+    return new TrainingPlan(new Translations(Language.ENGLISH), best, null, Duration.ZERO)
         .sentences(new DatasetEntry.Staged(Json.read(Json.bytes(json), StagedUpload.class)));
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A cluster whose searches are set by the test. */
 final class FakeSearchApi extends SearchApi {
   FakeSearchApi() {
-    super(FakeConnection.NONE::client);
+    super(FakeConnection.NONE);
   }
 
   final List<SearchView> searches = new ArrayList<>();

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** A cluster that responds immediately and records all calls. */
 final class FakeModelApi extends ModelApi {
   FakeModelApi() {
-    super(FakeConnection.NONE::client);
+    super(FakeConnection.NONE);
   }
 
   static final Instant NOW = Instant.parse("2026-11-25T14:12:00Z");

@@ -154,7 +154,7 @@ class PredictTokensViewTest {
 
   private final class Tokens extends PredictTokenApi {
     Tokens() {
-      super(FakeConnection.NONE::client);
+      super(FakeConnection.NONE);
     }
 
     @Override

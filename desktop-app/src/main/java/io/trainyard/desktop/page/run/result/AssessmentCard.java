@@ -68,7 +68,7 @@ final class AssessmentCard {
     this.mistakes = new ItemBrowser(changes);
     this.columns = new ImportanceView(texts);
     this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
-    this.confusion = new ConfusionView(changes);
+    this.confusion = new ConfusionView(viewModel, changes);
     for (Tab tab : Tab.values()) {
       String word = tab.name().toLowerCase(Locale.ROOT);
       tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.contract.dataset.ItemFilter;
-import io.trainyard.contract.dataset.ItemList;
-import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
@@ -14,7 +12,6 @@ import io.trainyard.desktop.theme.ThemePalette;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -29,6 +26,7 @@ final class ConfusionView extends HBox {
   private static final double MAX_CELL_HEIGHT = 90;
 
   private final PageContext context;
+  private final ResultViewModel viewModel;
   private final ConfusionMatrixView matrix;
   private final Label sentence = LabelFactory.wrapped("", "caption");
   private final ItemBrowser items;
@@ -36,8 +34,9 @@ final class ConfusionView extends HBox {
   private String dataset = "";
   private boolean ofTest;
 
-  ConfusionView(DatasetChanges changes) {
+  ConfusionView(ResultViewModel viewModel, DatasetChanges changes) {
     super(24);
+    this.viewModel = viewModel;
     this.context = changes.context();
     this.matrix = new ConfusionMatrixView(context.texts(), this::showCell);
     this.items = new ItemBrowser(changes);
@@ -82,31 +81,9 @@ final class ConfusionView extends HBox {
     ItemFilter filter = new ItemFilter(matrix.nameOf(actual), null, run, answer, null);
     if (ofTest) {
       items.show(
-          id,
-          List.of(),
-          filter,
-          any ->
-              testItems(
-                  id,
-                  answer,
-                  context.client().models().testItems(run, actual, predicted).positions()));
+          id, List.of(), filter, any -> viewModel.testItems(run, id, actual, predicted, answer));
     } else {
       items.show(id, List.of(), filter);
     }
-  }
-
-  /** Such an old model has stored no answers, so the master has asked it for some. Blocks. */
-  private ItemList testItems(String id, String answer, List<Long> at) {
-    List<ItemSample> found =
-        at.isEmpty() ? List.of() : context.client().datasets().items(id, "test", at).samples();
-    return new ItemList(
-        id,
-        found.size(),
-        IntStream.range(0, found.size())
-            .mapToObj(
-                i ->
-                    new ItemList.Item(
-                        "test", at.get(i), found.get(i), answer, null, false, List.of()))
-            .toList());
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.task.BackgroundTask;
 import java.time.Duration;
 import java.util.Objects;
@@ -50,7 +51,8 @@ final class FineTuneButton {
   private void load(String dataset, Encoder encoder, Remedy remedy) {
     offered = remedy;
     context.start(
-        BackgroundTask.unlisted(dataset, progress -> context.client().datasets().defaults(dataset))
+        BackgroundTask.unlisted(
+                dataset, progress -> new DatasetApi(context.connection()).defaults(dataset))
             .onSuccess(
                 defaults ->
                     Optional.ofNullable(defaults.expected())

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.run.result;
 
-import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.SeriesScore;
@@ -14,12 +13,11 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.kind.forecast.ForecastItems;
 import io.trainyard.desktop.shared.model.AnswerSaving;
+import io.trainyard.desktop.shared.model.ModelApi;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,23 +107,15 @@ final class ForecastView extends VBox {
         charts.size() < ForecastChart.MAX_SERIES
             ? ""
             : texts.get("result.forecast.largest", charts.size()));
+    AnswerSaving.Content forecast =
+        file -> new ModelApi(context.connection()).forecast(run.runId(), file);
     save.setOnAction(
-        event ->
-            new AnswerSaving(context)
-                .saveForecast(save, RunTexts.name(run), file -> write(run, file)));
+        event -> new AnswerSaving(context).saveForecast(save, RunTexts.name(run), forecast));
   }
 
   private String figures(SeriesScore score, ForecastSpan span) {
     SeriesSentences words = new EstimateTexts(texts).series();
     return words.total(score, span).map(total -> total + " ").orElse("") + words.error(score, span);
-  }
-
-  /** Blocks. Has all series, also those without a chart. */
-  void write(RunView run, Path file) {
-    context
-        .client()
-        .models()
-        .predictTable(run.runId(), ForecastItems.ownHistory(), file, TransferProgress.NONE);
   }
 
   /** Switches between forecast and backtests, and keeps the series. */

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -96,6 +98,25 @@ final class ResultViewModel {
         BackgroundTask.unlisted(dataset, progress -> context.client().datasets().samples(dataset))
             .onSuccess(list -> ifShown(shown, () -> show.accept(list.samples())))
             .orLog("A result shows no samples"));
+  }
+
+  /**
+   * Loads the test items of a cell of the confusion matrix, and blocks. It is for old models, which
+   * have stored no predictions, so the master computes some.
+   */
+  ItemList testItems(String runId, String dataset, int actual, int predicted, String answer) {
+    List<Long> at = context.client().models().testItems(runId, actual, predicted).positions();
+    List<ItemSample> found =
+        at.isEmpty() ? List.of() : context.client().datasets().items(dataset, "test", at).samples();
+    return new ItemList(
+        dataset,
+        found.size(),
+        IntStream.range(0, found.size())
+            .mapToObj(
+                i ->
+                    new ItemList.Item(
+                        "test", at.get(i), found.get(i), answer, null, false, List.of()))
+            .toList());
   }
 
   private Loaded fetch(RunView of) {

@@ -1,0 +1,41 @@
+package io.trainyard.desktop.cluster;
+
+import io.trainyard.client.ClusterClient;
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.contract.cluster.LoadHistory;
+import io.trainyard.contract.cluster.StorageReport;
+import io.trainyard.contract.run.RunTimeline;
+import java.util.List;
+
+/** The calls that ask the master about the cluster's computers and services. They block. */
+public record ClusterApi(ClusterConnection connection) {
+  public List<ComputerView> computers() {
+    return client().computers().computers();
+  }
+
+  public List<ClusterEvent> events() {
+    return client().events().events();
+  }
+
+  /** Returns the load of a computer or a service during the last hour. */
+  public LoadHistory load(String name, boolean ofComputer) {
+    return ofComputer ? client().loadOfComputer(name) : client().loadOfService(name);
+  }
+
+  public RunTimeline timeline(String runId) {
+    return client().timeline(runId);
+  }
+
+  public StorageReport storage() {
+    return client().storage();
+  }
+
+  public StorageReport freeStorage() {
+    return client().freeStorage();
+  }
+
+  private ClusterClient client() {
+    return connection.client().cluster();
+  }
+}
