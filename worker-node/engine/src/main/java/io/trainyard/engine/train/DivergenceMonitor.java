@@ -58,9 +58,7 @@ final class DivergenceMonitor implements AutoCloseable {
     if (!network.liveState().parameters().isFinite()) {
       return diverged(tracker.iteration(), Double.NaN);
     }
-    boolean lastChance =
-        tracker.epochsDone() + 1 >= tracker.hyperparameters().epochs()
-            && earlyStopping.modelEpoch().isEmpty();
+    boolean lastChance = tracker.isInLastPlannedEpoch() && earlyStopping.modelEpoch().isEmpty();
     return checkCurve(lastChance);
   }
 

@@ -103,6 +103,10 @@ public final class ProgressTracker {
     return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
   }
 
+  boolean isInLastPlannedEpoch() {
+    return epochsDone + 1 >= hyperparameters().epochs();
+  }
+
   public long iterationsLeftInEpoch() {
     return curve.iterationsPerEpoch() - epoch.iterations();
   }

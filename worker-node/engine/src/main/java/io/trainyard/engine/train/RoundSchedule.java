@@ -52,8 +52,7 @@ final class RoundSchedule {
    * validation.
    */
   Optional<Round> planDuringValidation(long expectedNanos) {
-    if (!(helpers instanceof AdaptiveHelperWorkers)
-        || tracker.epochsDone() + 1 >= tracker.hyperparameters().epochs()) {
+    if (!(helpers instanceof AdaptiveHelperWorkers) || tracker.isInLastPlannedEpoch()) {
       return Optional.empty();
     }
     plannedAhead = divide(expectedNanos);

@@ -1,24 +1,20 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.data.item.Split;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.train.folds.HeldOutSample;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.RoundTrainer;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Runs one training on the calling thread. */
 public final class TrainingLoop implements RunningTraining {
@@ -31,16 +27,12 @@ public final class TrainingLoop implements RunningTraining {
   private final RoundSchedule schedule;
   private final BatchTrainer batchTrainer;
   private final RoundTrainer roundTrainer;
-  private final SplitEvaluator splitEvaluator;
+  private final HeldOutEvaluator evaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
-  private double validationSeconds;
-
-  /** The sampled answers of the last planned validation, which the test would compute again. */
-  private @Nullable List<HeldOutPrediction> lastValidated;
 
   public TrainingLoop(
       TrainingJob job,
@@ -63,7 +55,7 @@ public final class TrainingLoop implements RunningTraining {
     }
     this.batchTrainer = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
     this.roundTrainer = new RoundTrainer(network, batchTrainer, helpers, timer, ticker);
-    this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
+    this.evaluator = new HeldOutEvaluator(job, network, listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.previousSeconds = from.seconds();
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
@@ -118,7 +110,7 @@ public final class TrainingLoop implements RunningTraining {
           while (outcome.isEmpty() && !isStopped()) {
             outcome = runEpoch();
           }
-          return outcome.orElse(new TrainingOutcome.Stopped(this));
+          return outcome.orElse(stopped());
         });
   }
 
@@ -131,7 +123,7 @@ public final class TrainingLoop implements RunningTraining {
           from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
       TrainingOutcome outcome =
           before == null
-              ? (validateInitialNetwork() ? epochs.run() : new TrainingOutcome.Stopped(this))
+              ? (validateInitialNetwork() ? epochs.run() : stopped())
               : TrainingOutcome.Diverged.again(
                   before,
                   hyperparameters().learningRate(),
@@ -145,26 +137,6 @@ public final class TrainingLoop implements RunningTraining {
     }
   }
 
-  /** Makes a continued network the best one so far. Returns false if the training was stopped. */
-  private boolean validateInitialNetwork() throws IOException {
-    Optional<Integer> epoch = job.epochToBeat();
-    if (epoch.isEmpty()) {
-      return true;
-    }
-    listener.phaseStarted(TrainingPhase.VALIDATE);
-    Optional<EvaluationResult> result =
-        splitEvaluator.evaluate(
-            job.validation(), TrainingPhase.VALIDATE, listener::validationBatchDone);
-    if (result.isPresent()) {
-      if (!result.get().hasDiverged()) {
-        earlyStopping.offer(epoch.get(), result.get());
-        divergence.updateFallback(result);
-      }
-      listener.initialValidationDone(epoch.get());
-    }
-    return result.isPresent();
-  }
-
   private TrainingOutcome runEpochs() throws IOException {
     while (tracker.hasNextEpoch()) {
       Optional<TrainingOutcome> outcome = runEpoch();
@@ -173,85 +145,7 @@ public final class TrainingLoop implements RunningTraining {
       }
     }
     tracker.reportIfStoppedEarly(job.layout().target().metric());
-    FloatArray best = earlyStopping.bestParameters();
-    boolean isLast =
-        earlyStopping.modelEpoch().filter(epoch -> epoch.epoch() < tracker.epochsDone()).isEmpty();
-    if (best == null || isLast) {
-      schedule.end(network.liveState().parameters());
-      return test();
-    }
-    schedule.end(best);
-    return testBestEpoch(best);
-  }
-
-  /** Leaves the tested parameters in the network, with the last moments and counts. */
-  private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
-    listener.beforeBestEpochRestored(this);
-    lastValidated = null;
-    FloatArray last = network.copyParameters();
-    network.restoreParameters(parameters);
-    TrainingOutcome outcome = test();
-    if (outcome instanceof TrainingOutcome.Stopped) {
-      // The state can be copied now, and must be the one before the test.
-      network.restoreParameters(last);
-    }
-    last.release();
-    return outcome;
-  }
-
-  private TrainingOutcome test() throws IOException {
-    HeldOutSample sample = heldOutSample();
-    List<HeldOutPrediction> heldOut = new ArrayList<>();
-    listener.phaseStarted(TrainingPhase.TEST);
-    Optional<EvaluationResult> test =
-        splitEvaluator.evaluate(
-            job.test(), TrainingPhase.TEST, sample.collectInto(heldOut, Split.TEST));
-    if (test.isEmpty()) {
-      return new TrainingOutcome.Stopped(this);
-    }
-    Optional<TrainingOutcome> diverged = divergence.checkTest(test.get());
-    if (diverged.isPresent()) {
-      return diverged.get();
-    }
-    if (lastValidated != null) {
-      heldOut.addAll(lastValidated);
-    } else if (splitEvaluator
-        .evaluate(
-            job.validation(), TrainingPhase.VALIDATE, sample.collectInto(heldOut, Split.VALIDATION))
-        .isEmpty()) {
-      return new TrainingOutcome.Stopped(this);
-    }
-    TrainingProgress end = progress();
-    return new TrainingOutcome.Finished(
-        List.of(network),
-        end.epochsDone(),
-        end.iteration(),
-        end.lastLoss(),
-        end.validation(),
-        earlyStopping.modelEpoch(),
-        earlyStopping.modelEpoch().map(BestEpoch::epoch).orElse(end.epochsDone()),
-        test.get(),
-        end.itemsPerSecond(),
-        hyperparameters(),
-        schedule.workerChanges(),
-        timer.times(),
-        heldOut,
-        List.of());
-  }
-
-  private HeldOutSample heldOutSample() {
-    return HeldOutSample.of(
-        job.validation().items() + job.test().items(), job.layout().target().outputSize());
-  }
-
-  private SplitEvaluator.OutputSink validationReceiver() {
-    lastValidated =
-        tracker.epochsDone() + 1 < hyperparameters().epochs() ? null : new ArrayList<>();
-    return lastValidated == null
-        ? listener::validationBatchDone
-        : heldOutSample()
-            .collectInto(lastValidated, Split.VALIDATION)
-            .and(listener::validationBatchDone);
+    return testModel();
   }
 
   /** Returns an outcome only if the training ended within the epoch. */
@@ -267,50 +161,18 @@ public final class TrainingLoop implements RunningTraining {
     return diverged.isPresent() ? diverged : validate();
   }
 
-  private Optional<TrainingOutcome> validate() throws IOException {
-    Optional<EvaluationResult> result = Optional.empty();
-    if (job.validation().items() > 0) {
-      schedule
-          .planDuringValidation(Math.round(validationSeconds * 1e9))
-          .ifPresent(roundTrainer::startAhead);
-      listener.phaseStarted(TrainingPhase.VALIDATE);
-      double before = timer.seconds(TrainingPhase.VALIDATE);
-      result =
-          splitEvaluator.evaluate(job.validation(), TrainingPhase.VALIDATE, validationReceiver());
-      validationSeconds = timer.seconds(TrainingPhase.VALIDATE) - before;
-      if (result.isEmpty()) {
-        return Optional.of(new TrainingOutcome.Stopped(this));
-      }
-      Optional<TrainingOutcome> diverged = divergence.checkValidation(result.get());
-      if (diverged.isPresent()) {
-        return diverged;
-      }
-    }
-    finishEpoch(result);
-    return Optional.empty();
-  }
-
-  private void finishEpoch(Optional<EvaluationResult> result) {
-    double seconds = epochWatch.seconds();
-    network.epochDone();
-    epochWatch.reset();
-    tracker.endEpoch(result, seconds);
-    divergence.updateFallback(result);
-    listener.checkpointPossible(this, true);
-  }
-
   private Optional<TrainingOutcome> trainEpoch() throws IOException {
     listener.phaseStarted(TrainingPhase.TRAIN);
     epochWatch.start();
     try (batchTrainer;
         roundTrainer) {
       if (!skipTrainedItems()) {
-        return Optional.of(new TrainingOutcome.Stopped(this));
+        return Optional.of(stopped());
       }
       curve.startAt(epochWatch.seconds());
       while (tracker.iterationsLeftInEpoch() > 0) {
         if (isStopped()) {
-          return Optional.of(new TrainingOutcome.Stopped(this));
+          return Optional.of(stopped());
         }
         applySteering();
         Optional<TrainingOutcome> outcome = trainRound();
@@ -330,7 +192,7 @@ public final class TrainingLoop implements RunningTraining {
     Optional<List<BatchMetrics>> trained =
         roundTrainer.train(round, schedule.following(round), this::isStoppedWithinRound);
     if (trained.isEmpty()) {
-      return Optional.of(new TrainingOutcome.Stopped(this));
+      return Optional.of(stopped());
     }
     curve.roundEnded(trained.get(), epochWatch.seconds());
     for (BatchMetrics batch : trained.get()) {
@@ -347,18 +209,6 @@ public final class TrainingLoop implements RunningTraining {
       listener.checkpointPossible(this, false);
     }
     return Optional.empty();
-  }
-
-  /** A round can take minutes, so each of its iterations must show that there is progress. */
-  private boolean isStoppedWithinRound() {
-    listener.stepDone(TrainingPhase.TRAIN);
-    return isStopped();
-  }
-
-  private boolean isStopped() {
-    boolean stopRequested = stopSignal.isStopRequested();
-    epochWatch.exclude(stopSignal.blockedNanos());
-    return stopRequested;
   }
 
   private void applySteering() {
@@ -387,7 +237,127 @@ public final class TrainingLoop implements RunningTraining {
         .isPresent();
   }
 
+  /** Makes a continued network the best one so far. Returns false if the training was stopped. */
+  private boolean validateInitialNetwork() throws IOException {
+    Optional<Integer> epoch = job.epochToBeat();
+    if (epoch.isEmpty()) {
+      return true;
+    }
+    Optional<EvaluationResult> result = evaluator.validateInitialNetwork();
+    if (result.isPresent()) {
+      if (!result.get().hasDiverged()) {
+        earlyStopping.offer(epoch.get(), result.get());
+        divergence.updateFallback(result);
+      }
+      listener.initialValidationDone(epoch.get());
+    }
+    return result.isPresent();
+  }
+
+  private Optional<TrainingOutcome> validate() throws IOException {
+    Optional<EvaluationResult> result = Optional.empty();
+    if (job.validation().items() > 0) {
+      schedule
+          .planDuringValidation(evaluator.lastValidationNanos())
+          .ifPresent(roundTrainer::startAhead);
+      result = evaluator.validateEpoch(tracker.isInLastPlannedEpoch());
+      if (result.isEmpty()) {
+        return Optional.of(stopped());
+      }
+      Optional<TrainingOutcome> diverged = divergence.checkValidation(result.get());
+      if (diverged.isPresent()) {
+        return diverged;
+      }
+    }
+    finishEpoch(result);
+    return Optional.empty();
+  }
+
+  private void finishEpoch(Optional<EvaluationResult> result) {
+    double seconds = epochWatch.seconds();
+    network.epochDone();
+    epochWatch.reset();
+    tracker.endEpoch(result, seconds);
+    divergence.updateFallback(result);
+    listener.checkpointPossible(this, true);
+  }
+
+  /** Tests the network of the best epoch if the job keeps it, and otherwise the last network. */
+  private TrainingOutcome testModel() throws IOException {
+    FloatArray best = earlyStopping.bestParameters();
+    boolean isLast =
+        earlyStopping.modelEpoch().filter(epoch -> epoch.epoch() < tracker.epochsDone()).isEmpty();
+    if (best == null || isLast) {
+      schedule.end(network.liveState().parameters());
+      return test();
+    }
+    schedule.end(best);
+    return testBestEpoch(best);
+  }
+
+  /** Leaves the tested parameters in the network, with the last moments and counts. */
+  private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
+    listener.beforeBestEpochRestored(this);
+    evaluator.discardValidationPredictions();
+    FloatArray last = network.copyParameters();
+    network.restoreParameters(parameters);
+    TrainingOutcome outcome = test();
+    if (outcome instanceof TrainingOutcome.Stopped) {
+      // The state can be copied now, and must be the one before the test.
+      network.restoreParameters(last);
+    }
+    last.release();
+    return outcome;
+  }
+
+  private TrainingOutcome test() throws IOException {
+    Optional<EvaluationResult> test = evaluator.test();
+    if (test.isEmpty()) {
+      return stopped();
+    }
+    Optional<TrainingOutcome> diverged = divergence.checkTest(test.get());
+    if (diverged.isPresent()) {
+      return diverged.get();
+    }
+    return evaluator.predictions().map(heldOut -> finished(test.get(), heldOut)).orElse(stopped());
+  }
+
+  private TrainingOutcome finished(EvaluationResult test, List<HeldOutPrediction> heldOut) {
+    TrainingProgress end = progress();
+    return new TrainingOutcome.Finished(
+        List.of(network),
+        end.epochsDone(),
+        end.iteration(),
+        end.lastLoss(),
+        end.validation(),
+        earlyStopping.modelEpoch(),
+        earlyStopping.modelEpoch().map(BestEpoch::epoch).orElse(end.epochsDone()),
+        test,
+        end.itemsPerSecond(),
+        hyperparameters(),
+        schedule.workerChanges(),
+        timer.times(),
+        heldOut,
+        List.of());
+  }
+
+  /** A round can take minutes, so each of its iterations must show that there is progress. */
+  private boolean isStoppedWithinRound() {
+    listener.stepDone(TrainingPhase.TRAIN);
+    return isStopped();
+  }
+
+  private boolean isStopped() {
+    boolean stopRequested = stopSignal.isStopRequested();
+    epochWatch.exclude(stopSignal.blockedNanos());
+    return stopRequested;
+  }
+
   private double trainingSeconds() {
     return previousSeconds + timer.seconds(TrainingPhase.TRAIN) + timer.seconds(TrainingPhase.LOAD);
+  }
+
+  private TrainingOutcome stopped() {
+    return new TrainingOutcome.Stopped(this);
   }
 }
